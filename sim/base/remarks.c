@@ -24,6 +24,7 @@ static const struct {
     [SIM_REMARK_PILED_UP] = {"piled_up", SIM_REMARK_NEVER_FAILS},
     [SIM_REMARK_OTHER_NODE] = {"other_node", SIM_REMARK_NEVER_FAILS},
     [SIM_REMARK_SURVIVED] = {"continued", SIM_REMARK_NEVER_FAILS},
+    [SIM_REMARK_LATE_CAMPAIGN] = {"late_campaign", SIM_REMARK_NEVER_FAILS},
 };
 
 const char *sim_remark_name(enum sim_remark_kind kind)

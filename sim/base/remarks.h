@@ -41,6 +41,7 @@ enum sim_remark_kind {
                               miss the node of an earlier crash or pause */
     SIM_REMARK_SURVIVED,   /* a failed check of /continue_after; `pointer`
                               holds the check's name */
+    SIM_REMARK_LATE_CAMPAIGN, /* a majority that began no term in time */
     SIM_REMARK_KIND_COUNT
 };
 

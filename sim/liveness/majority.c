@@ -194,7 +194,9 @@ static bool may_disturb(const struct survey *survey, uint32_t node,
     if (sim_set_has(&survey->disks, node) || (leader_stays && has_bad_clock)) {
         return true;
     }
-    bool may_campaign = has_bad_clock || was_removed(cluster, node) ||
+    bool may_campaign = has_bad_clock ||
+                        (was_removed(cluster, node) &&
+                         sim_set_has(&cluster->ever_members, node)) ||
                         !is_linked(cluster, node, &survey->core);
     return may_campaign && (may_keep_clients || !has_pre_vote(cluster));
 }
@@ -214,6 +216,17 @@ bool sim_majority_is_undisturbed(const struct sim_cluster *cluster,
                 !may_disturb(&survey, node, leader_stays);
     }
     return works;
+}
+
+bool sim_majority_lacks_leader(const struct sim_cluster *cluster,
+                               const struct sim_injector *injector)
+{
+    if (cluster->leader == SIM_NONE) {
+        return sim_has_no_leader(cluster);
+    }
+    struct survey survey =
+        survey_of(cluster, injector, &cluster->members->voters);
+    return is_absent(&survey, cluster->leader);
 }
 
 /* --- while faults stay ---------------------------------------------------- */

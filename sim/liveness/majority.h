@@ -59,6 +59,10 @@ bool sim_majority_tolerates_faults(struct sim_tolerance *tolerance);
 void sim_tolerance_add_faults(struct sim_text *text,
                               const struct sim_tolerance *tolerance);
 
+/* Returns whether no node leads, or only one that the majority cannot reach. */
+bool sim_majority_lacks_leader(const struct sim_cluster *cluster,
+                               const struct sim_injector *injector);
+
 /* Returns whether it is certain that no node leads. It is never certain for a
  * sole voter that hides its role, because that sends no messages. */
 bool sim_has_no_leader(const struct sim_cluster *cluster);

@@ -6,6 +6,7 @@
 
 #include "sim/base/event_queue.h"
 #include "sim/check/checker.h"
+#include "sim/check/evidence.h"
 #include "sim/clients/clients.h"
 #include "sim/trace/records.h"
 
@@ -36,13 +37,15 @@ static void stop_waiting(struct sim_progress *progress)
     progress->waits = false;
 }
 
-static void begin(struct sim_progress *progress)
+static void begin_wait(struct sim_progress *progress, bool holds_probe)
 {
     assert(progress->cluster->scenario->expect.progress_within_us !=
            SIM_UNLIMITED);
     struct sim_cluster *cluster = progress->cluster;
     stop_waiting(progress);
     progress->waits = true;
+    progress->holds_probe = holds_probe;
+    progress->was_stuck = false;
     progress->repeats = 0;
     progress->since_us = cluster->now_us;
     progress->next_look_us = 0;
@@ -54,22 +57,56 @@ static void begin(struct sim_progress *progress)
     progress->committed = false;
     progress->queued_behind = sim_backlog_mark(cluster);
     sim_cluster_forget_exits(cluster);
+    uint64_t deadline_us =
+        cluster->now_us + cluster->scenario->expect.progress_within_us;
     struct sim_client_action action = {.size = 0};
-    if (!cluster->traits.lacks_service) {
+    if (!cluster->traits.lacks_service && !holds_probe) {
         sim_clients_probe_start(progress->clients, cluster->now_us, &action);
         sim_cluster_carry_out(cluster, &action);
     }
-    uint64_t deadline_us =
-        cluster->now_us + cluster->scenario->expect.progress_within_us;
-    sim_trace_wait(cluster->trace, now(progress), progress->wait_id,
-                   action.data, action.size, deadline_us);
+    if (!holds_probe) {
+        sim_trace_wait(cluster->trace, now(progress), progress->wait_id,
+                       action.data, action.size, deadline_us);
+    }
     sim_event_queue_push(cluster->queue, deadline_us, SIM_QUEUE_DEADLINE, 0,
                          progress->wait_id);
+}
+
+static void fail_for_needed_probe(struct sim_progress *progress)
+{
+    const struct sim_settling *settling = &progress->settling;
+    struct sim_cluster *cluster = progress->cluster;
+    struct sim_text text = {0};
+    sim_text_add(&text,
+                 "node %u lacked the committed entry %" PRIu64
+                 " from %s to %s, although node %u led and could reach it. It "
+                 "got that entry only when a new command came. A leader has to "
+                 "send the missing entries in any case (paper, Figure 2).",
+                 settling->laggard, settling->index,
+                 sim_seconds(settling->still_since_us).text,
+                 sim_seconds(progress->since_us).text, cluster->leader);
+    struct sim_evidence *evidence = sim_checker_new_evidence(cluster->checker);
+    sim_show_node(evidence, "stays behind", settling->laggard);
+    sim_show_index(evidence, "its log ended at", settling->laggard_last);
+    sim_show_index(evidence, "committed", settling->index);
+    sim_progress_fail(
+        progress, SIM_CHECK_ENTRIES_WAIT_FOR_COMMAND,
+        (struct sim_symptom){.kind = SIM_SYMPTOM_STRAGGLER,
+                             .node = settling->laggard,
+                             .time.from_us = settling->still_since_us},
+        &text);
 }
 
 static void reach(struct sim_progress *progress)
 {
     stop_waiting(progress);
+    if (progress->was_stuck && progress->cluster->checker != NULL &&
+        sim_settling_needed_probe(&progress->settling, progress->cluster,
+                                  progress->since_us)) {
+        fail_for_needed_probe(progress);
+        return;
+    }
+    progress->reached_us = progress->cluster->now_us;
     sim_cluster_note_progress(progress->cluster);
     if (progress->cluster->checker != NULL &&
         !progress->cluster->traits.lacks_service) {
@@ -82,8 +119,10 @@ static void call_off(struct sim_progress *progress)
 {
     assert(progress->waits);
     stop_waiting(progress);
-    sim_trace_wait_off(progress->cluster->trace, now(progress),
-                       progress->wait_id);
+    if (!progress->holds_probe) {
+        sim_trace_wait_off(progress->cluster->trace, now(progress),
+                           progress->wait_id);
+    }
 }
 
 static bool has_to_follow(const struct sim_progress *progress, uint32_t node)
@@ -96,6 +135,27 @@ static bool has_to_follow(const struct sim_progress *progress, uint32_t node)
            !cluster->machines[node].exempt.damaged_file &&
            (!tolerance->is_demanded ||
             sim_set_has(&tolerance->following, node));
+}
+
+/* Returns whether the probe has to wait for a member that lacks entries. */
+static bool is_settling(struct sim_progress *progress)
+{
+    struct sim_set members = {{0}};
+    for (uint32_t node = 1; node <= progress->cluster->n; node++) {
+        if (has_to_follow(progress, node)) {
+            sim_set_add(&members, node);
+        }
+    }
+    return sim_settling_look(&progress->settling, progress->cluster, &members);
+}
+
+static void begin(struct sim_progress *progress)
+{
+    const struct sim_cluster *cluster = progress->cluster;
+    progress->settling = sim_settling_begin(cluster);
+    begin_wait(progress, cluster->scenario->expect.settles &&
+                             !cluster->traits.hides_log &&
+                             cluster->knows_leaders && is_settling(progress));
 }
 
 /* Returns the first member that has not applied enough, or SIM_NONE. */
@@ -171,7 +231,8 @@ static bool is_probe_done(const struct sim_progress *progress)
 static void look_for_end(struct sim_progress *progress, uint32_t exits)
 {
     struct sim_cluster *cluster = progress->cluster;
-    if (!progress->committed && is_probe_done(progress)) {
+    if (!progress->committed && !progress->holds_probe &&
+        is_probe_done(progress)) {
         progress->committed = true;
         progress->needs_index = index_to_reach(cluster);
         progress->seen_elections = cluster->counts.elections;
@@ -324,6 +385,9 @@ void sim_progress_look(struct sim_progress *progress, bool fault_ended)
     progress->seen_changes = progress->cluster->counts.changes;
     progress->was_calm = calm;
     progress->is_last_due = false;
+    if (progress->waits && progress->holds_probe && !is_settling(progress)) {
+        begin_wait(progress, false);
+    }
     if (progress->waits) {
         if (progress->cluster->now_us >= progress->next_look_us) {
             look_at_time(progress);
@@ -448,7 +512,14 @@ static void add_time(const struct sim_progress *progress, struct sim_text *text)
     const struct sim_livelock *livelock = &progress->livelock;
     const struct sim_laggard *laggard = &progress->laggard;
     const struct sim_machine *machine = &cluster->machines[laggard->node];
-    if (progress->livelocked == SIM_LIVELOCK_OF_ALL) {
+    if (progress->livelocked == SIM_LIVELOCK_OF_ALL &&
+        cluster->leader == SIM_NONE) {
+        sim_text_add(text,
+                     ". The wait has ended early, because %" PRIu64
+                     " messages have arrived in vain since %s",
+                     cluster->counts.messages_delivered - livelock->messages,
+                     sim_seconds(livelock->since_us).text);
+    } else if (progress->livelocked == SIM_LIVELOCK_OF_ALL) {
         sim_text_add(text,
                      ". This looks like a livelock: %" PRIu64
                      " messages have arrived since %s, and nothing was "
@@ -563,6 +634,14 @@ void sim_progress_deadline(struct sim_progress *progress, uint64_t number)
         call_off(progress);
         begin(progress);
     }
+    if (is_waiting(progress, number) && progress->holds_probe) {
+        bool is_stuck =
+            is_settling(progress) &&
+            sim_settling_is_stuck(&progress->settling, progress->cluster);
+        begin_wait(progress, false);
+        progress->was_stuck = is_stuck;
+        return;
+    }
     /* Fewer nodes may have to follow now, and a late exit does not count. */
     if (is_waiting(progress, number) &&
         (progress->tolerance.is_demanded ||
@@ -580,7 +659,7 @@ void sim_progress_deadline(struct sim_progress *progress, uint64_t number)
     if (has_to_ask_again(progress)) {
         progress->repeated_last = last_of_straggler(progress);
         uint32_t repeats = progress->repeats + 1;
-        begin(progress);
+        begin_wait(progress, false);
         progress->repeats = repeats;
         return;
     }

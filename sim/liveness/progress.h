@@ -19,6 +19,8 @@
  * (majority.h). It then also ends without a result if a follower is still
  * catching up.
  *
+ * With "settles", a wait may begin with a time without the probe (rest.h).
+ *
  * If a node's host delayed its timers or I/O, a wait begins anew instead of
  * failing. No delay begins after the duration; the last wait outlasts them
  * all. */
@@ -28,6 +30,7 @@
 #include "sim/faults/faults.h"
 #include "sim/liveness/livelock.h"
 #include "sim/liveness/majority.h"
+#include "sim/liveness/rest.h"
 #include "sim/stall/backlog.h"
 #include "sim/stall/stall.h"
 
@@ -40,6 +43,10 @@ struct sim_progress {
     bool waits;                     /* A wait is under way. */
     uint64_t wait_id;               /* The latest wait's serial, from 1. */
     bool committed;                 /* The probe's command is committed. */
+    bool holds_probe; /* The wait is one for `settling`, without the probe. */
+    bool was_stuck; /* Before this wait, `settling` had a laggard that stuck. */
+    struct sim_settling settling;
+    uint64_t reached_us;     /* When a wait last succeeded, or 0. */
     uint64_t needs_index;    /* The index that every member has to apply. */
     uint64_t seen_elections; /* Election count when `committed` was set. */
     /* Count of retries, at most 10. A wait is retried if a member still lags at

@@ -58,6 +58,10 @@ static void look_at_elections(struct sim_served *served)
 {
     const struct sim_cluster *cluster = served->progress->cluster;
     uint64_t from_us = served->since_us + served->grace_us;
+    uint64_t reached_us = served->progress->reached_us;
+    if (cluster->scenario->expect.settles && reached_us > served->since_us) {
+        from_us = sim_min(from_us, reached_us);
+    }
     if (cluster->now_us < from_us) {
         return;
     }

@@ -7,7 +7,8 @@
  * twice,
  *   - no client has waited for all that time while no other client got an
  *     answer to the same kind of request;
- *   - no more leaders are elected than there are nodes. */
+ *   - no more leaders are elected than there are nodes. With "settles",
+ *     they count as soon as a wait for progress has succeeded. */
 #ifndef SIM_SERVED_H
 #define SIM_SERVED_H
 

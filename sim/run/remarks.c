@@ -164,6 +164,13 @@ void sim_simulation_remark(struct sim_simulation *simulation,
         sim_remarks_add(remarks, SIM_REMARK_PILED_UP, "/expect/no_leaks", "%s",
                         simulation->leaks.remark);
     }
+    if (simulation->result.had_late_campaign) {
+        sim_remarks_add(remarks, SIM_REMARK_LATE_CAMPAIGN, "/expect/settles",
+                        "a majority worked without a leader from %s to %s, and "
+                        "began no new term in those five election timeouts",
+                        sim_seconds(simulation->vacancy.late_from_us).text,
+                        sim_seconds(simulation->vacancy.late_until_us).text);
+    }
     const char *gap = sim_client_programs_gap(simulation->cluster);
     if (simulation->ended && gap != NULL) {
         sim_remarks_add(remarks, SIM_REMARK_NOT_HEARD, "/duration", "%s", gap);

@@ -63,6 +63,8 @@ bool cluster__update_members(struct sim_cluster *cluster, uint32_t node)
     }
     machine->members = members;
     cluster->witnesses = sim_set_union(&cluster->witnesses, &members.witnesses);
+    struct sim_set all = sim_configuration_members(&members);
+    cluster->ever_members = sim_set_union(&cluster->ever_members, &all);
     cluster->counts.view_changes++;
     return true;
 }

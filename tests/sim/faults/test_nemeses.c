@@ -103,6 +103,19 @@ Test(nemeses, do_not_act_before_their_time)
     rig_free(rig);
 }
 
+Test(nemeses, act_once_if_that_is_said)
+{
+    struct rig *rig =
+        rig_new(RAFT("'nemeses': [{'when': {'leader_elected': 'any'}, 'crash': "
+                     "'it', 'once': true, 'for': '100ms'}]"),
+                1, NULL);
+    rig_run_until(rig, 6 * S - 1);
+    struct count count = check_crashes(rig, 6 * S, 0);
+    cr_expect_eq(count.elections, 2);
+    cr_expect_eq(count.crashes, 1);
+    rig_free(rig);
+}
+
 Test(nemeses, act_by_their_odds)
 {
     struct count sum = {0, 0};

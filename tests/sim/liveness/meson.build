@@ -2,5 +2,6 @@ units += {'sim_liveness': files(
   'test_last_requests.c',
   'test_livelock.c',
   'test_promises.c',
+  'test_rest.c',
   'test_served.c',
 )}

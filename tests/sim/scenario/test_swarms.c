@@ -42,6 +42,8 @@ static const struct exemption {
     {"network.messages", "It is how `shrink` writes down what `drop`, `delay` "
                          "and `duplicate` drew."},
     {"nemeses.draws_as", "It is how `shrink` keeps what a nemesis drew."},
+    {"nemeses.once", "The composed scenarios draw it."},
+    {"faults.to_campaign", "It is for scripts with a call that has to last."},
     {"disk.fsync_lies", BEYOND_RAFT},
     {"disk.loses_unsynced",
      "It is a topic of its own, or it would hide all else in most programs."},

@@ -74,7 +74,8 @@ void shrink_expectations(struct cJSON *scenario, struct failure *failure)
     }
     keep_unmet(expect, FAILURE_WHOLE_RUN, failure,
                (const char *const[]){"progress_within", "keeps_promises",
-                                     "despite_faults", "no_leaks", NULL});
+                                     "despite_faults", "settles", "no_leaks",
+                                     NULL});
     keep_unmet_windows(expect, failure);
     if (expect->child == NULL) {
         drop(scenario, "expect");

@@ -76,6 +76,7 @@ static void expire_timers(cJSON *script, uint64_t end_us)
     put(section_of(script, "expect"), "progress_within",
         cJSON_CreateString("never"));
     drop_setting(script, "expect", "despite_faults");
+    drop_setting(script, "expect", "settles");
     if (end_us > duration_us) {
         cJSON *step = cJSON_CreateObject();
         put_time(step, "at", duration_us);
