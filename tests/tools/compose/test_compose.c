@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/base/text.h"
+#include "sim/builtin/raft_node.h"
 #include "sim/faults/asks.h"
 #include "sim/scenario/scenario.h"
 #include "tests/support/effort.h"
@@ -68,7 +69,7 @@ static void expect_valid(uint64_t support, uint64_t seed)
     cr_expect((support & COMPOSE_FIVE_NODES) != 0 || scenario->nodes == 3);
     uint32_t uses = sim_scenario_asks(scenario) | sim_scenario_uses(scenario);
     cr_expect_eq(uses & CHECKED_FEATURES & ~support, 0, "%s", text);
-    cr_expect((support & COMPOSE_LARGE) != 0 ||
+    cr_expect((support & (COMPOSE_LARGE | COMPOSE_HUGE)) != 0 ||
               scenario->workload.value_bytes == 16);
     for (uint32_t i = 0; i < composition.n_parts; i++) {
         const struct compose_part *part = &composition.parts[i];
@@ -103,13 +104,100 @@ static unsigned count_seeds(uint64_t count, const char *text)
     return found;
 }
 
-Test(compose, a_dozen_seeds_have_every_workload)
+/* Sets a bit for each value of the seed's choice. */
+static uint64_t values_of(uint64_t support, uint64_t seed)
 {
-    for (size_t i = 0; i < compose_workloads.count; i++) {
-        const struct compose_workload *workloads = compose_workloads.rows;
-        cr_expect_eq(count_seeds(12, workloads[i].row.name),
-                     workloads[i].row.weight, "%s", workloads[i].row.name);
+    struct compose_choice choice = covering_choice(support, seed);
+    uint64_t values = 0;
+    for (enum compose_dimension each = 0; each < COMPOSE_DIMENSIONS; each++) {
+        values |= UINT64_C(1) << covering_number(each, choice.values[each]);
     }
+    return values;
+}
+
+#define FOR_EACH_VALUE(number, values)                                         \
+    for (uint32_t number = 0; number < COVERING_MAX_VALUES; number++)          \
+        if (((values) >> number & 1) != 0)
+
+Test(compose, each_block_has_each_lawful_pair_of_values_and_no_other)
+{
+    static const uint64_t blocks[] = {0, 1, COVERING_ROUND / COVERING_BLOCK};
+    for (size_t i = 0; i < N_SUPPORTS * 3; i++) {
+        uint64_t support = supports[i / 3] & ~COMPOSE_AIMS;
+        uint64_t met[COVERING_MAX_VALUES] = {0};
+        for (uint64_t seed = 1; seed <= COVERING_BLOCK; seed++) {
+            uint64_t values =
+                values_of(support, blocks[i % 3] * COVERING_BLOCK + seed);
+            FOR_EACH_VALUE (a, values) {
+                met[a] |= values & ~(UINT64_C(1) << a);
+            }
+        }
+        for (uint32_t a = 0; a < COVERING_MAX_VALUES; a++) {
+            cr_expect_eq(met[a], covering_partners(support, a),
+                         "value %u in case %zu", a, i);
+        }
+    }
+}
+
+Test(compose, each_load_may_meet_everything_and_each_event_a_fault_that_stays)
+{
+    const uint64_t support = ~COMPOSE_AIMS;
+    uint32_t first = covering_number(COMPOSE_LOAD, 0);
+    uint32_t n_values = covering_number(COMPOSE_DIMENSIONS, 0);
+    for (uint32_t i = 0; i < compose_workloads.count; i++) {
+        cr_expect_eq(
+            __builtin_popcountll(covering_partners(support, first + i)),
+            (int)(n_values - compose_workloads.count));
+    }
+    uint64_t stays =
+        covering_partners(support, covering_number(COMPOSE_STAY, 1));
+    for (uint32_t i = 0; i < compose_events.count; i++) {
+        cr_expect((stays >> covering_number(COMPOSE_EVENT, i) & 1) != 0);
+    }
+}
+
+Test(compose, a_round_has_each_lawful_triple_of_values)
+{
+    const uint64_t support = ~COMPOSE_AIMS;
+    static uint64_t met[COVERING_MAX_VALUES][COVERING_MAX_VALUES];
+    uint64_t partners[COVERING_MAX_VALUES];
+    for (uint32_t a = 0; a < COVERING_MAX_VALUES; a++) {
+        partners[a] = covering_partners(support, a);
+    }
+    for (uint64_t seed = 1; seed <= COVERING_ROUND; seed++) {
+        uint64_t values = values_of(support, seed);
+        FOR_EACH_VALUE (a, values) {
+            FOR_EACH_VALUE (b, values) {
+                met[a][b] |= values;
+            }
+        }
+    }
+    for (uint32_t a = 0; a < COVERING_MAX_VALUES; a++) {
+        FOR_EACH_VALUE (b, partners[a]) {
+            cr_expect_eq(partners[a] & partners[b] & ~met[a][b], 0, "%u and %u",
+                         a, b);
+        }
+    }
+}
+
+Test(compose, a_fault_that_stays_strikes_once_and_does_not_end)
+{
+    unsigned n_staying = 0;
+    for (uint64_t seed = 1; seed <= 100; seed++) {
+        struct composition composition = composition_new(UINT64_MAX, seed);
+        struct sim_scenario *scenario = sim_scenario_parse(
+            composition.scenario, strlen(composition.scenario), NULL, NULL);
+        const struct sim_nemesis *focus =
+            &scenario->nemeses[composition.parts[composition.focus].index];
+        bool stays = composition.choice.values[COMPOSE_STAY] == 1;
+        n_staying += stays;
+        cr_expect_eq(focus->once, stays);
+        cr_expect(!stays ||
+                  (!focus->has_duration && scenario->expect.despite_faults));
+        sim_scenario_free(scenario);
+        free(composition.scenario);
+    }
+    cr_expect_eq(n_staying, 50);
 }
 
 Test(compose, every_fault_event_and_ending_is_drawn)
@@ -118,26 +206,36 @@ Test(compose, every_fault_event_and_ending_is_drawn)
                                             &compose_endings};
     for (size_t i = 0; i < sizeof tables / sizeof(void *); i++) {
         for (size_t k = 0; k < tables[i]->count; k++) {
-            const struct compose_row *row =
-                (const void *)((const char *)tables[i]->rows +
-                               k * tables[i]->size);
+            const struct compose_row *row = compose_row_at(tables[i], k);
             cr_expect_gt(count_seeds(150, row->name), 0, "%s", row->name);
         }
     }
 }
 
-Test(compose, every_prelude_is_drawn)
+/* A scenario that only names a fault tests nothing. */
+Test(compose, the_focus_strikes_in_most_runs)
 {
-    const struct compose_prelude *preludes = compose_preludes.rows;
-    for (size_t i = 0; i < compose_preludes.count; i++) {
-        const struct compose_timed_fault *faults = preludes[i].faults;
-        if (faults[1].fault.row.name != NULL) {
-            char *text = sim_format(": %s, then %s", faults[0].fault.row.name,
-                                    faults[1].fault.row.name);
-            cr_expect_gt(count_seeds(150, text), 1, "%s", text);
-            free(text);
+    const uint64_t support = compose_support(&sim_raft_node_type);
+    unsigned n_struck[2] = {0, 0};
+    for (uint64_t seed = 1; seed <= 100; seed++) {
+        struct composition composition = composition_new(support, seed);
+        struct sim_scenario *scenario = sim_scenario_parse(
+            composition.scenario, strlen(composition.scenario), NULL, NULL);
+        const struct sim_options options = {.seed = seed,
+                                            .node_type = &sim_raft_node_type,
+                                            .max_steps = SIM_UNLIMITED};
+        struct sim_simulation *run = sim_simulation_new(scenario, &options);
+        while (sim_simulation_advance(run, 1000) == SIM_VERDICT_RUNNING) {
         }
+        n_struck[composition.choice.values[COMPOSE_STAY]] +=
+            compose_has_struck(&composition.parts[composition.focus],
+                               sim_simulation_result(run)->struck);
+        sim_simulation_free(run);
+        sim_scenario_free(scenario);
+        free(composition.scenario);
     }
+    cr_expect_gt(n_struck[0], 30);
+    cr_expect_gt(n_struck[1], 30);
 }
 
 /* A transfer is over within a few round trips. */

@@ -10,6 +10,7 @@
 #include "sim/base/text.h"
 #include "sim/node/traits.h"
 #include "sim/random/prng.h"
+#include "tools/command/compose/covering.h"
 #include "tools/command/compose/tables.h"
 #include "tools/command/program/program.h"
 
@@ -31,23 +32,38 @@
  */
 #define MAX_SHORT_WINDOW_MS 12u
 
-/* Faults at events go on for so long after all else has healed, because that is
- * when nodes catch up. */
+/* The nodes get this long to catch up after the sequence. */
 #define AFTERMATH_MS 300u
 
 /* The time that compose_rotation needs, besides its wait for progress. */
 #define ROTATION_MS 900u
 
+/* The time that the event of a fault that stays has to happen in. */
+#define FOCUS_MS 600u
+
+/* An idle cluster is left alone for so long, and has to keep its leader. */
+#define REST_MS 3000u
+
+/* Its last commands come this long before the end of the prelude. */
+#define LAST_COMMAND_MS 100u
+
 /* The objects of the composer's random streams. */
-enum { STREAM_ORDER = 0x636f6d70, STREAM_ROWS, STREAM_WORKLOADS };
+enum { STREAM_ORDER = 0x636f6d70, STREAM_ROWS };
 
 _Static_assert(COMPOSE_KINDS <= COMPOSE_MAX_KINDS, "too many kinds");
 
 struct composer {
     uint64_t support;
     struct sim_prng prng;
+    const struct compose_workload *workload;
+    const struct compose_prelude *prelude;
+    const struct compose_event *event;   /* That of the focus. */
+    const struct compose_ending *ending; /* NULL if the focus stays. */
+    bool rotates; /* Whether leaders take turns after the ending. */
     const struct compose_fault *sequence[COMPOSE_FAULTS];
     uint64_t starts_ms[COMPOSE_FAULTS], ending_ms;
+    uint64_t prelude_ms, prelude_end_ms;
+    uint64_t focus_ms; /* When the event of the focus is brought about. */
     bool changes_members;
     struct sim_text script, nemeses;
     uint32_t n_steps, n_nemeses; /* Their lengths. */
@@ -65,27 +81,18 @@ uint64_t compose_support(const struct sim_node_type *type)
         traits.serves_reads || (type->features & SIM_FEATURE_READS) != 0;
 
     return type->features | (traits.makes_calls ? COMPOSE_TIME_OF_DAY : 0) |
-           (traits.hides_commits ? 0 : COMPOSE_STATE | COMPOSE_LARGE) |
+           (traits.hides_commits
+                ? 0
+                : COMPOSE_STATE | COMPOSE_LARGE | COMPOSE_HUGE) |
            (is_steady ? 0 : COMPOSE_DRIFT) |
            (max_nodes == 0 || max_nodes >= 5 ? COMPOSE_FIVE_NODES : 0) |
            (has_reads ? COMPOSE_READS : 0);
 }
 
-static const struct compose_row *row_at(const struct compose_table *table,
-                                        size_t index)
-{
-    return (const void *)((const char *)table->rows + index * table->size);
-}
-
-static bool is_supported(const struct compose_row *row, uint64_t support)
-{
-    return (row->needs & ~support) == 0;
-}
-
 /* Returns 0 for a row that is not supported. */
 static uint32_t weight_of(const struct compose_row *row, uint64_t support)
 {
-    return is_supported(row, support) ? row->weight : 0;
+    return compose_is_supported(row, support) ? row->weight : 0;
 }
 
 static uint32_t total_weight(const struct compose_table *table,
@@ -93,7 +100,7 @@ static uint32_t total_weight(const struct compose_table *table,
 {
     uint32_t total = 0;
     for (size_t i = 0; i < table->count; i++) {
-        total += weight_of(row_at(table, i), support);
+        total += weight_of(compose_row_at(table, i), support);
     }
     assert(total > 0);
     return total;
@@ -105,9 +112,9 @@ static const void *row_covering(const struct compose_table *table,
 {
     for (size_t i = 0;; i++) {
         assert(i < table->count);
-        uint32_t weight = weight_of(row_at(table, i), support);
+        uint32_t weight = weight_of(compose_row_at(table, i), support);
         if (point < weight) {
-            return row_at(table, i);
+            return compose_row_at(table, i);
         }
         point -= weight;
     }
@@ -129,7 +136,7 @@ static uint32_t supported_kinds(uint64_t support)
     const struct compose_fault *faults = compose_faults.rows;
     uint32_t kinds = 0;
     for (size_t i = 0; i < compose_faults.count; i++) {
-        kinds |= (uint32_t)is_supported(&faults[i].row, support)
+        kinds |= (uint32_t)compose_is_supported(&faults[i].row, support)
                  << faults[i].kind;
     }
     return kinds;
@@ -151,7 +158,7 @@ static const struct compose_fault *draw_of_kind(struct composer *composer,
     for (size_t i = 0; i < compose_faults.count; i++) {
         uint32_t earlier = kinds & ((UINT32_C(1) << faults[i].kind) - 1);
         if ((uint32_t)__builtin_popcount(earlier) == number &&
-            is_supported(&faults[i].row, composer->support) &&
+            compose_is_supported(&faults[i].row, composer->support) &&
             sim_prng_below(&composer->prng, ++count) == 0) {
             drawn = &faults[i];
         }
@@ -204,17 +211,6 @@ static void order_kinds(uint64_t support, uint64_t seed,
     }
 }
 
-/* The workloads are dealt like cards, so that a few runs have all of them. */
-static const struct compose_workload *deal_workload(uint64_t support,
-                                                    uint64_t seed)
-{
-    uint32_t deck = total_weight(&compose_workloads, support);
-    struct sim_prng prng = sim_prng_stream(
-        (seed - 1) / deck, SIM_STREAM_SCENARIO, STREAM_WORKLOADS, 0);
-    return row_covering(&compose_workloads, support,
-                        shuffled(prng, deck, (seed - 1) % deck));
-}
-
 /* --- faults --------------------------------------------------------------- */
 
 /* A fault, and what the placeholders of its action stand for. */
@@ -257,6 +253,21 @@ static void add_name(struct sim_text *name, const struct aimed_fault *aimed)
         sim_text_add(name, " %s", aimed->target->name);
     } else if (strstr(row->json, "$L") != NULL) {
         sim_text_add(name, " %s", aimed->links->name);
+        if (strstr(aimed->links->json, "$N") != NULL) {
+            sim_text_put(name, aimed->target->name + strlen("of"));
+        }
+    }
+}
+
+static void add_with_target(struct sim_text *text, const char *json,
+                            const struct compose_row *target)
+{
+    const char *place = strstr(json, "$N");
+    if (place == NULL) {
+        sim_text_put(text, json);
+    } else {
+        sim_text_add(text, "%.*s%s%s", (int)(place - json), json, target->json,
+                     place + strlen("$N"));
     }
 }
 
@@ -269,8 +280,8 @@ static void add_action(struct sim_text *text, const struct aimed_fault *aimed)
             sim_text_add(text, "'%" PRIu64 "ms'", aimed->strength_ms);
         } else {
             assert(*at == 'N' || *at == 'L');
-            sim_text_put(text,
-                         (*at == 'N' ? aimed->target : aimed->links)->json);
+            add_with_target(text, *at == 'N' ? "$N" : aimed->links->json,
+                            aimed->target);
         }
     }
 }
@@ -319,54 +330,134 @@ static void start_at_time(struct composer *composer,
     }
 }
 
-/* Draws a fault for an event: mostly of its usual kind, and otherwise any. */
-static const struct compose_fault *
-draw_for_event(struct composer *composer, const struct compose_event *event)
+/* --- faults at events ----------------------------------------------------- */
+
+/* When a nemesis strikes. */
+struct timing {
+    const struct compose_event *event;
+    uint64_t from_ms, until_ms;
+    bool stays; /* It strikes once, at the first event, and for good. */
+};
+
+static void add_trigger(struct sim_text *text, const struct timing *timing)
+{
+    const struct compose_event *event = timing->event;
+    if (event->row.json == NULL) {
+        sim_text_add(text, "'every': '%s', ",
+                     timing->stays ? "1ms..20ms" : "300ms..1500ms");
+    } else {
+        sim_text_add(text, "'when': %s, 'after': %s, 'odds': '%" PRIu32 "%%', ",
+                     event->row.json, event->after,
+                     timing->stays ? 100 : event->odds);
+    }
+    sim_text_add(text, "'from': '%" PRIu64 "ms', 'until': '%" PRIu64 "ms', ",
+                 timing->from_ms, timing->until_ms);
+}
+
+static void add_nemesis(struct composer *composer,
+                        const struct aimed_fault *aimed,
+                        const struct timing *timing)
+{
+    struct sim_text *nemeses = &composer->nemeses;
+    const struct compose_fault *fault = aimed->fault;
+    struct sim_text name = add_part(composer, true);
+    add_name(&name, aimed);
+    sim_text_add(&name, " %s%s", timing->event->row.name,
+                 timing->stays ? " for good" : "");
+    sim_text_put(nemeses, composer->n_nemeses++ > 0 ? ", {" : "{");
+    add_trigger(nemeses, timing);
+    add_action(nemeses, aimed);
+    if (timing->stays) {
+        sim_text_put(nemeses, ", 'once': true");
+    } else if (fault->span != COMPOSE_INSTANT) {
+        /* A restart does its harm at once, but a silence has to be noticed. */
+        bool restarts =
+            fault->kind == COMPOSE_CRASH || fault->kind == COMPOSE_OUTAGE;
+        sim_text_add(nemeses, ", 'for': '%s'",
+                     restarts ? "1ms..30ms" : "100ms..900ms");
+    }
+    sim_text_put(nemeses, "}");
+}
+
+/* Without state, answers have to show first that the cluster works. */
+static struct timing whole_run(const struct composer *composer,
+                               const struct compose_event *event)
+{
+    bool shows_state = (composer->support & COMPOSE_STATE) != 0;
+    return (struct timing){.event = event,
+                           .from_ms =
+                               shows_state ? 0 : FIRST_FAULT_WITHOUT_STATE_MS,
+                           .until_ms = composer->ending_ms};
+}
+
+static void add_focus(struct composer *composer)
+{
+    const uint8_t *values = composer->result.choice.values;
+    const struct compose_row *target =
+        compose_row_at(&compose_focus_targets, values[COMPOSE_TARGET]);
+    const struct compose_fault *faults = compose_faults.rows;
+    const struct compose_fault *drawn = NULL;
+    uint64_t count = 0;
+    for (size_t i = 0; i < compose_faults.count; i++) {
+        if (faults[i].kind == values[COMPOSE_FAULT] &&
+            compose_is_supported(&faults[i].row, composer->support) &&
+            compose_fits_target(&faults[i], target) &&
+            sim_prng_below(&composer->prng, ++count) == 0) {
+            drawn = &faults[i];
+        }
+    }
+    assert(drawn != NULL);
+
+    struct aimed_fault aimed = aim(composer, drawn, true);
+    aimed.target = target;
+    const struct timing timing =
+        composer->ending != NULL
+            ? whole_run(composer, composer->event)
+            : (struct timing){composer->event, composer->focus_ms,
+                              composer->focus_ms + FOCUS_MS, true};
+    composer->result.focus = composer->result.n_parts;
+    add_nemesis(composer, &aimed, &timing);
+}
+
+static const struct compose_event *event_named(const char *name)
+{
+    const struct compose_event *event = compose_events.rows;
+    while (strcmp(event->row.name, name) != 0) {
+        event++;
+    }
+    return event;
+}
+
+/* Draws a fault that is mostly of this kind, and otherwise of any. */
+static const struct compose_fault *draw_mostly(struct composer *composer,
+                                               enum compose_kind kind)
 {
     bool is_usual = sim_prng_below(&composer->prng, 4) > 0;
     for (;;) {
         const struct compose_fault *fault = draw_row(composer, &compose_faults);
-        if (!is_usual || fault->kind == event->usual_kind) {
+        if (!is_usual || fault->kind == kind) {
             return fault;
         }
     }
 }
 
-static void start_at_event(struct composer *composer,
-                           const struct compose_event *event, uint64_t until_ms)
+static void add_events(struct composer *composer)
 {
-    struct sim_text *nemeses = &composer->nemeses;
-    struct aimed_fault aimed =
-        aim(composer, draw_for_event(composer, event), true);
-    /* Without state, answers have to show first that the cluster works. */
-    uint64_t from_ms = (composer->support & COMPOSE_STATE) != 0
-                           ? 0
-                           : FIRST_FAULT_WITHOUT_STATE_MS;
-    struct sim_text name = add_part(composer, true);
-    add_name(&name, &aimed);
-    sim_text_add(&name, " %s", event->row.name);
-    composer->n_nemeses++;
-    sim_text_add(nemeses,
-                 "{%s, 'from': '%" PRIu64 "ms', 'until': '%" PRIu64 "ms', ",
-                 event->row.json, from_ms, until_ms);
-    add_action(nemeses, &aimed);
-    if (aimed.fault->span != COMPOSE_INSTANT) {
-        sim_text_add(nemeses, ", 'for': %s", event->duration);
-    }
-    sim_text_put(nemeses, "}, ");
-}
-
-static void add_events(struct composer *composer, uint64_t until_ms)
-{
-    for (size_t i = 0; i < compose_events.count; i++) {
-        const struct compose_event *event =
-            (const void *)row_at(&compose_events, i);
-        if (is_supported(&event->row, composer->support) &&
-            sim_prng_below(&composer->prng, 100) < event->row.weight) {
-            start_at_event(composer, event, until_ms);
+    const struct compose_background *rows = compose_backgrounds.rows;
+    add_focus(composer);
+    for (size_t i = 0; i < compose_backgrounds.count; i++) {
+        if (compose_is_supported(&rows[i].row, composer->support) &&
+            sim_prng_below(&composer->prng, 100) < rows[i].row.weight) {
+            struct aimed_fault aimed =
+                aim(composer, draw_mostly(composer, rows[i].usual_kind), true);
+            struct timing timing =
+                whole_run(composer, event_named(rows[i].row.name));
+            add_nemesis(composer, &aimed, &timing);
         }
     }
-    sim_text_put(&composer->nemeses, compose_probes);
+    if (!composer->workload->is_idle) {
+        sim_text_add(&composer->nemeses, ", %s", compose_probes);
+    }
 }
 
 /* --- the scenario --------------------------------------------------------- */
@@ -388,39 +479,36 @@ static void draw_sequence(struct composer *composer, uint64_t first_ms)
 }
 
 /* Adds the steps of the ending, and returns the one that its name is about. */
-static uint32_t add_ending(struct composer *composer,
-                           const struct compose_ending *ending, bool rotates)
+static uint32_t add_ending(struct composer *composer)
 {
-    const char *step = ending->row.json;
-    if (ending->is_permanent) { /* The crash may have to wait for a leader. */
-        add_step_at(composer, composer->ending_ms, step);
-        add_step(composer, "'after': '0s', 'heal': 'network'");
-        return 0;
-    }
-    add_step_at(composer, composer->ending_ms, "'heal': 'all'");
-    if (ending->has_trigger) {
-        add_step(composer, "%s", step);
-    } else if (step != NULL) {
-        add_step_at(composer, composer->ending_ms, step);
+    const struct compose_ending *ending = composer->ending;
+    /* Healing all would also end the nemesis of a fault that is to stay. */
+    add_step_at(composer, composer->ending_ms,
+                ending != NULL ? "'heal': 'all'" : "'heal': 'network'");
+    if (ending != NULL && ending->has_trigger) {
+        add_step(composer, "%s", ending->row.json);
+    } else if (ending != NULL && ending->row.json != NULL) {
+        add_step_at(composer, composer->ending_ms, ending->row.json);
     }
     uint32_t index = composer->n_steps - 1;
-    for (size_t i = 0; rotates && compose_rotation[i] != NULL; i++) {
+    for (size_t i = 0; composer->rotates && compose_rotation[i] != NULL; i++) {
         add_step(composer, "%s", compose_rotation[i]);
     }
     return index;
 }
 
-static void add_prelude(struct composer *composer,
-                        const struct compose_prelude *prelude,
-                        uint64_t start_ms)
+static void add_prelude(struct composer *composer)
 {
+    const struct compose_prelude *prelude = composer->prelude;
     size_t count = sizeof prelude->faults / sizeof *prelude->faults;
+    composer->result.prelude = composer->result.n_parts;
     for (size_t i = 0; i < count && prelude->faults[i].fault.row.name; i++) {
         const struct compose_timed_fault *timed = &prelude->faults[i];
-        start_at_time(composer, &timed->fault, start_ms + timed->start_ms,
-                      start_ms + timed->end_ms);
+        start_at_time(composer, &timed->fault,
+                      composer->prelude_ms + timed->start_ms,
+                      composer->prelude_ms + timed->end_ms);
+        composer->result.n_prelude++;
     }
-    composer->support |= prelude->aim;
 }
 
 /* A step that has to wait for its node may come after the ending, so even one
@@ -440,7 +528,8 @@ static void add_sequence(struct composer *composer)
             sim_prng_between(prng, window_ms / 4, window_ms * 3 / 2);
         bool lasts_to_ending =
             fault->span == COMPOSE_GROWS ||
-            (fault->span == COMPOSE_MAY_LAST && sim_prng_below(prng, 3) > 0);
+            (fault->span == COMPOSE_MAY_LAST && sim_prng_below(prng, 3) > 0) ||
+            start_ms + for_ms > composer->ending_ms;
         start_at_time(composer, fault, start_ms,
                       lasts_to_ending ? composer->ending_ms
                                       : start_ms + for_ms);
@@ -456,76 +545,160 @@ static void name_step(struct composer *composer, uint32_t index,
     composer->result.parts[composer->result.n_parts - 1].index = index;
 }
 
+/* Sets the times. A fault that stays comes last, because a later crash or
+ * election would end most stalls. The prelude then often comes right before it,
+ * so that it meets the logs as the prelude has left them. */
+static void draw_times(struct composer *composer)
+{
+    uint64_t first_ms = (composer->support & COMPOSE_STATE) != 0
+                            ? FIRST_FAULT_MS
+                            : FIRST_FAULT_WITHOUT_STATE_MS;
+    uint64_t length_ms = composer->prelude->faults[0].end_ms;
+    bool is_last =
+        composer->ending == NULL && length_ms > 0 &&
+        (composer->event->logs != 0 || sim_prng_below(&composer->prng, 2) == 0);
+    draw_sequence(composer, first_ms + (is_last ? 0 : length_ms));
+    composer->prelude_ms =
+        is_last ? composer->ending_ms + AFTERMATH_MS : first_ms;
+    composer->prelude_end_ms = composer->prelude_ms + length_ms;
+    composer->focus_ms = composer->ending != NULL || is_last
+                             ? composer->prelude_end_ms
+                             : composer->ending_ms + AFTERMATH_MS;
+}
+
+/* Only the events that need a feature are too rare to leave to the sequence. */
+static void add_cause(struct composer *composer)
+{
+    const struct compose_event *event = composer->event;
+    bool is_rare = (uint32_t)event->row.needs != 0;
+    if (event->cause != NULL && (composer->ending == NULL || is_rare)) {
+        if (event->before != NULL) {
+            add_step_at(composer, composer->focus_ms, event->before);
+        }
+        add_step_at(composer, composer->focus_ms + 1, event->cause);
+        composer->changes_members |=
+            (event->row.needs & SIM_FEATURE_MEMBERS) != 0;
+    }
+}
+
 /* A step that never happens, such as a request that is rejected, blocks the
  * steps below it that have no "at". So the ending stands first in the script.
  */
-static void add_script(struct composer *composer,
-                       const struct compose_ending *ending, bool rotates)
+static void add_script(struct composer *composer)
 {
-    const struct compose_prelude *prelude =
-        draw_row(composer, &compose_preludes);
-    bool shows_state = (composer->support & COMPOSE_STATE) != 0;
-    uint64_t first_ms =
-        shows_state ? FIRST_FAULT_MS : FIRST_FAULT_WITHOUT_STATE_MS;
-    draw_sequence(composer, first_ms + prelude->faults[0].end_ms);
-    uint32_t ending_index = add_ending(composer, ending, rotates);
-    if (shows_state) {
+    draw_times(composer);
+    uint32_t ending_index = add_ending(composer);
+    if ((composer->support & COMPOSE_STATE) != 0) {
         add_step_at(composer, 0, "'expire_timer': 1");
     }
-    add_prelude(composer, prelude, first_ms);
+    bool is_prelude_last = composer->prelude_ms > composer->ending_ms;
+    if (!is_prelude_last) {
+        add_prelude(composer);
+    }
     add_sequence(composer);
-    name_step(composer, ending_index, ending->row.name);
-    if (rotates) {
+    if (is_prelude_last) {
+        add_prelude(composer);
+    }
+    add_cause(composer);
+    if (composer->ending != NULL) {
+        name_step(composer, ending_index, composer->ending->row.name);
+    }
+    if (composer->rotates) {
         name_step(composer, ending_index + 1, "leaders take turns");
     }
 }
 
-/* Nodes that hide their state all begin as voters, so none is a stranger. */
+/* Nodes that hide their state all begin as voters, so none is a stranger. An
+ * idle cluster has one too, which must not disturb it. */
 static void add_cluster(struct composer *composer, struct sim_text *text)
 {
+    const uint64_t needs =
+        COMPOSE_STATE | SIM_FEATURE_MEMBERS | COMPOSE_FIVE_NODES;
     bool has_non_member =
-        composer->changes_members && (composer->support & COMPOSE_STATE) != 0;
+        (composer->changes_members || composer->workload->is_idle) &&
+        (composer->support & needs) == needs;
     const struct compose_size *size = draw_row(composer, &compose_sizes);
     sim_text_add(text, "'nodes': %" PRIu32 ", %s",
                  has_non_member && size->nodes == 3 ? 4 : size->nodes,
                  has_non_member ? "'members': [1, 2, 3], " : "");
 }
 
-static char *write_scenario(struct composer *composer, uint64_t seed,
-                            const struct compose_workload *workload,
-                            const struct compose_ending *ending, bool rotates)
+static uint64_t duration_ms(const struct composer *composer)
+{
+    if (composer->ending == NULL) {
+        return composer->focus_ms + FOCUS_MS;
+    }
+    return composer->ending_ms + (composer->rotates             ? ROTATION_MS
+                                  : composer->workload->is_idle ? REST_MS
+                                                                : AFTERMATH_MS);
+}
+
+static void add_workload(const struct composer *composer, struct sim_text *text)
+{
+    const struct compose_workload *workload = composer->workload;
+    sim_text_add(text,
+                 "'snapshots': {'every': {'one_of': [%s]}, 'keep': {'one_of': "
+                 "[0, 0, 2]}}, "
+                 "'workload': {%s, 'full_size': true, 'timeout': '100ms'",
+                 workload->snapshots_every, workload->row.json);
+    if (workload->is_idle || composer->ending != NULL) {
+        sim_text_add(text, ", 'stop': '%" PRIu64 "ms'",
+                     workload->is_idle
+                         ? composer->prelude_end_ms - LAST_COMMAND_MS
+                         : composer->ending_ms);
+    }
+    sim_text_put(text, "}, ");
+}
+
+static char *write_scenario(struct composer *composer, uint64_t seed)
 {
     const struct sim_struck all = {UINT64_MAX, UINT64_MAX};
     char *faults = compose_name_faults(&composer->result, all);
     struct sim_text text = {0};
     sim_text_add(&text, "{'description': '%s: %s.', 'seed': '%" PRIu64 "', ",
-                 workload->row.name, faults, seed);
+                 composer->workload->row.name, faults, seed);
     free(faults);
     add_cluster(composer, &text);
-    sim_text_add(&text, "'duration': '%" PRIu64 "ms', %s%s}, ",
-                 composer->ending_ms + (rotates ? ROTATION_MS : AFTERMATH_MS),
-                 compose_settings,
-                 ending->loses_unsynced
+    /* A snapshot of huge values would take thousands of tiny messages. */
+    bool is_huge = (composer->workload->row.needs & COMPOSE_HUGE) != 0;
+    sim_text_add(&text,
+                 "'duration': '%" PRIu64 "ms', 'raft': {"
+                 "'max_bytes_per_message': {'one_of': [%d, 65536, 65536]}, "
+                 "%s%s}, ",
+                 duration_ms(composer), is_huge ? 16384 : 96, compose_settings,
+                 composer->ending != NULL && composer->ending->loses_unsynced
                      ? ", 'loses_unsynced': true, 'fsync_keeps_names': true"
                      : "");
+    add_workload(composer, &text);
     sim_text_add(&text,
-                 "'snapshots': {'every': {'one_of': [%s]}, 'keep': {'one_of': "
-                 "[0, 0, 2]}}, "
-                 "'workload': {%s, 'full_size': true, 'timeout': '100ms'",
-                 workload->snapshots_every, workload->row.json);
-    if (!ending->is_permanent) {
-        sim_text_add(&text, ", 'stop': '%" PRIu64 "ms'", composer->ending_ms);
-    }
-    sim_text_add(&text,
-                 "}, 'faults': [%s], 'nemeses': [%s], 'expect': "
+                 "'faults': [%s], 'nemeses': [%s], 'expect': "
                  "{'despite_faults': %s, 'progress_within': '60s', "
-                 "'keeps_promises': true}}",
+                 "'keeps_promises': true, 'settles': true}}",
                  composer->script.bytes, composer->nemeses.bytes,
-                 ending->is_permanent || rotates ? "true" : "false");
+                 composer->ending == NULL || composer->rotates ? "true"
+                                                               : "false");
     for (char *at = text.bytes; (at = strchr(at, '\'')) != NULL;) {
         *at = '"';
     }
     return text.bytes;
+}
+
+static void take_choice(struct composer *composer, uint64_t seed)
+{
+    composer->result.choice = covering_choice(composer->support, seed);
+    const uint8_t *values = composer->result.choice.values;
+    const struct compose_workload *workload =
+        compose_row_at(&compose_workloads, values[COMPOSE_LOAD]);
+    composer->workload = workload;
+    composer->prelude =
+        compose_row_at(&compose_preludes, values[COMPOSE_STATE_OF_LOGS]);
+    composer->event = compose_row_at(&compose_events, values[COMPOSE_EVENT]);
+    composer->support |= workload->aim | composer->prelude->aim;
+    if (values[COMPOSE_STAY] == 0) {
+        composer->ending = draw_row(composer, &compose_endings);
+        composer->rotates =
+            workload->aim != COMPOSE_FOR_READS && !workload->is_idle;
+    }
 }
 
 struct composition composition_new(uint64_t support, uint64_t seed)
@@ -534,16 +707,10 @@ struct composition composition_new(uint64_t support, uint64_t seed)
         .support = support & ~COMPOSE_AIMS,
         .prng = sim_prng_stream(seed, SIM_STREAM_SCENARIO, STREAM_ROWS, 0)};
     order_kinds(support, seed, composer.result.kinds);
-    const struct compose_workload *workload =
-        deal_workload(composer.support, seed);
-    composer.support |= workload->aim;
-    const struct compose_ending *ending = draw_row(&composer, &compose_endings);
-    bool rotates = !ending->is_permanent && workload->aim != COMPOSE_FOR_READS;
-    add_script(&composer, ending, rotates);
-    add_events(&composer,
-               composer.ending_ms + (ending->is_permanent ? 0 : AFTERMATH_MS));
-    composer.result.scenario =
-        write_scenario(&composer, seed, workload, ending, rotates);
+    take_choice(&composer, seed);
+    add_script(&composer);
+    add_events(&composer);
+    composer.result.scenario = write_scenario(&composer, seed);
     free(composer.script.bytes);
     free(composer.nemeses.bytes);
     return composer.result;

@@ -1,6 +1,10 @@
-/* The composer writes a scenario from a seed: a workload, a sequence of three
- * faults that overlap, further faults that start at events, and an ending, in
- * which faults heal or nodes stay down. The result is an ordinary scenario.
+/* The composer writes a scenario from a seed: a workload, a prelude that leaves
+ * the logs in some state, a sequence of three faults that overlap, faults that
+ * start at events, and an ending. The result is an ordinary scenario.
+ *
+ * One of the faults at events is the focus. Its event, its kind, its target and
+ * whether it stays for good are independent of each other, of the workload and
+ * of the prelude. covering.h chooses these six.
  *
  * Many defects need the state that one fault leaves, and then another fault. So
  * the seeds from 1 on take the kinds of fault in a fixed order, in which each
@@ -18,6 +22,7 @@
 
 #include "sim/node.h"
 #include "sim/simulation.h"
+#include "tools/command/compose/covering.h"
 
 #define COMPOSE_FAULTS 3u     /* Length of the sequence of faults. */
 #define COMPOSE_MAX_KINDS 32u /* Limit on the kinds of fault. */
@@ -30,6 +35,7 @@
 #define COMPOSE_READS (UINT64_C(1) << 35)       /* Reads without the log. */
 #define COMPOSE_LARGE (UINT64_C(1) << 36)       /* Can take large values. */
 #define COMPOSE_TIME_OF_DAY (UINT64_C(1) << 37) /* Reads a wall clock. */
+#define COMPOSE_HUGE (UINT64_C(1) << 38) /* Can take even larger values. */
 
 /* Returns the `support` that a type of node declares. */
 uint64_t compose_support(const struct sim_node_type *type);
@@ -58,6 +64,9 @@ struct composition {
     /* Kinds of the sequence's faults, numbered from 0 among those that the node
      * supports. They are not values of enum compose_kind. */
     uint32_t kinds[COMPOSE_FAULTS];
+    struct compose_choice choice; /* The values of the dimensions. */
+    uint32_t n_prelude;           /* The number of the prelude's parts. */
+    uint32_t prelude, focus;      /* Their indexes in `parts`. */
 };
 
 /* Composes the scenario of `seed` for a node with this `support`. */

@@ -1,4 +1,5 @@
 command_sources += files(
   'compose.c',
+  'covering.c',
   'tables.c',
 )

@@ -117,34 +117,42 @@ const struct compose_table compose_faults = TABLE(faults);
 #define TRANSFER_TO_ANY                                                        \
     FAULT(TRANSFER, INSTANT, "transfer", ANY, 0, "'transfer': 'a follower'")
 
+#define LAGS COMPOSE_LAGS
+#define DIVERGES COMPOSE_DIVERGES
+#define COMPACTS COMPOSE_COMPACTS
+
 static const struct compose_prelude preludes[] = {
     {.row = {.weight = 2}},
-    {{.needs = READS, .weight = 2},
+    {{.needs = READS | COMPOSE_READS, .weight = 2},
      .faults = {{0, 1700, LATE_REPLIES},
                 {1000, 1450,
                  FAULT(CUT, MAY_LAST, "cut from the leader", ANY, 0,
                        "'cut': {'from': 'leader', 'to': 'rest'}")}}},
-    {{.needs = READS, .weight = 1},
+    {{.needs = READS | COMPOSE_READS, .weight = 1},
      .faults = {{0, 1700, LATE_REPLIES},
                 {1000, 1450,
                  FAULT(PAUSE, ENDS, "pause of the leader", ANY, 0,
                        "'pause': 'leader'")}}},
-    {{.needs = READS | SIM_FEATURE_TRANSFER, .weight = 1},
+    {{.needs = READS | COMPOSE_READS | SIM_FEATURE_TRANSFER, .weight = 1},
      .faults = {{0, 1700, LATE_REPLIES}, {1000, 1450, TRANSFER_TO_ANY}}},
     /* A transfer replaces a leader whose lease has not run out. */
     {{.needs = READS | STATE | SIM_FEATURE_TRANSFER, .weight = 3},
      HANDOVERS,
-     {{100, 700, TRANSFER_TO_ANY}, {500, 700, TRANSFER_TO_ANY}}},
-    {{.needs = WRITES, .weight = 2}, .faults = {{0, 800, LAGGING_LOG}}},
+     .faults = {{100, 700, TRANSFER_TO_ANY}, {500, 700, TRANSFER_TO_ANY}}},
+    {{.needs = WRITES, .weight = 2}, .logs = LAGS, {{0, 800, LAGGING_LOG}}},
     {{.needs = WRITES | SNAPSHOTS, .weight = 1},
-     .faults = {{0, 500, LAGGING_LOG}, {450, 500, SNAPSHOT_OF_ALL}}},
-    {{.needs = WRITES, .weight = 1}, .faults = {{0, 700, DIVERGED_LOG}}},
+     .logs = LAGS | COMPACTS,
+     {{0, 500, LAGGING_LOG}, {450, 500, SNAPSHOT_OF_ALL}}},
+    {{.needs = WRITES, .weight = 1},
+     .logs = DIVERGES,
+     {{0, 700, DIVERGED_LOG}}},
     /* The clients move on to the new leader. Without a no-op, its snapshot
      * would otherwise have no entry that the old one lacks. */
     {{.needs = WRITES | SNAPSHOTS, .weight = 2},
-     .faults = {{0, 800, LEADER_ALONE},
-                {0, 550, DIVERGED_LOG},
-                {770, 800, SNAPSHOT_OF_ALL}}},
+     .logs = DIVERGES | COMPACTS,
+     {{0, 800, LEADER_ALONE},
+      {0, 550, DIVERGED_LOG},
+      {770, 800, SNAPSHOT_OF_ALL}}},
 };
 
 const struct compose_table compose_preludes = TABLE(preludes);
@@ -166,6 +174,15 @@ static const struct compose_row event_targets[] = {
 
 const struct compose_table compose_event_targets = TABLE(event_targets);
 
+static const struct compose_row focus_targets[] = {
+    {"of that node", ANY, 2, "'it'"},
+    {"of the leader", ANY, 2, "'leader'"},
+    {"of a follower", ANY, 1, "'a follower'"},
+    {"", ANY, 1, NULL},
+};
+
+const struct compose_table compose_focus_targets = TABLE(focus_targets);
+
 static const struct compose_row links[] = {
     {"to the leader", ANY, 2, "'from': 'followers', 'to': 'leader'"},
     {"from the leader", ANY, 2, "'from': 'leader', 'to': 'followers'"},
@@ -180,10 +197,9 @@ static const struct compose_row links[] = {
 const struct compose_table compose_links = TABLE(links);
 
 static const struct compose_row event_links[] = {
-    {"from that node", ANY, 1, "'from': 'it', 'to': 'rest'"},
-    {"to that node", ANY, 1, "'from': 'rest', 'to': 'it'"},
-    {"around that node", ANY, 1,
-     "'from': 'it', 'to': 'rest', 'both_ways': true"},
+    {"from", ANY, 1, "'from': $N, 'to': 'rest'"},
+    {"to", ANY, 1, "'from': 'rest', 'to': $N"},
+    {"around", ANY, 1, "'from': $N, 'to': 'rest', 'both_ways': true"},
 };
 
 const struct compose_table compose_event_links = TABLE(event_links);
@@ -192,59 +208,81 @@ const uint32_t compose_delays_ms[COMPOSE_N_DELAYS] = {40, 120, 200, 400, 700};
 
 /* --- events --------------------------------------------------------------- */
 
-#define EVENT(usual_kind, duration, name, needs, percent, json)                \
-    {                                                                          \
-        {name, needs, percent, json}, COMPOSE_##usual_kind, duration           \
-    }
+#define LEADER_RESTARTS "'crash': 'leader', 'for': '1ms..200ms'"
+#define COMMAND "'propose': {'to': 'leader', 'key': 'k0'}"
+#define CONFIGURED "{'configured': 'any'}"
+#define VOTED "{'writing': 'any', 'what': 'vote'}"
 
-#define SHORT "'1ms..30ms'"
-#define LONG "'100ms..600ms'"
-
-#define ELECTED                                                                \
-    "'when': {'leader_elected': 'any'}, 'odds': '95%', 'after': '0ms..200ms'"
-#define VOTED                                                                  \
-    "'when': {'writing': 'any', 'what': 'vote'}, 'odds': '20%', 'after': "     \
-    "'0ms..2ms'"
-#define RESTORED                                                               \
-    "'when': {'restored': 'any'}, 'odds': '80%', 'after': {'exponential': "    \
-    "'2ms'}"
-
-/* An event that is rare has high odds, and is in more runs. */
+/* An event that is rare has high odds. */
 static const struct compose_event events[] = {
-    EVENT(ISOLATION, LONG, "at elections", ELECTIONS, 75, ELECTED),
-    EVENT(TIMER, LONG, "at elections", ELECTIONS | STATE, 40, ELECTED),
-    EVENT(ISOLATION, LONG, "at elections", WRITES, 15, ELECTED),
-    EVENT(ISOLATION, "'100ms..2s'", "at votes", ELECTIONS | STATE, 70, VOTED),
-    EVENT(ISOLATION, LONG, "at votes", READS | STATE, 50, VOTED),
-    EVENT(ISOLATION, "'100ms..300ms'", "at votes", HANDOVERS, 100,
-          "'when': {'writing': 'any', 'what': 'vote'}, 'odds': '50%'"),
-    /* A step back renews a lease that is measured by the time of day. */
-    EVENT(TIMER, SHORT, "at elections", READS | COMPOSE_TIME_OF_DAY, 60,
-          "'when': {'leader_elected': 'any'}"),
-    EVENT(CRASH, SHORT, "at votes", ELECTIONS, 30, VOTED),
-    EVENT(CRASH, SHORT, "at writes", WRITES, 25,
-          "'when': {'writing': 'any'}, 'odds': '2%', 'after': '0ms..3ms'"),
-    EVENT(CRASH, SHORT, "at commits", WRITES, 15,
-          "'when': {'committed': 1}, 'odds': '3%'"),
-    EVENT(CRASH, SHORT, "at snapshots", WRITES | STATE | SNAPSHOTS, 30,
-          "'when': {'writing': 'any', 'what': 'snapshot'}, 'odds': '20%', "
-          "'after': '0ms..4ms'"),
-    EVENT(CRASH, SHORT, "at installs", WRITES | STATE | SNAPSHOTS, 60,
-          RESTORED),
-    EVENT(TIMER, LONG, "at installs", STATE | SNAPSHOTS, 40, RESTORED),
-    EVENT(CRASH, SHORT, "at backlogs", WRITES | STATE, 100,
-          "'when': {'committed': 1, 'backlog': 4}, 'odds': '60%', 'after': "
-          "'0ms..15ms'"),
-    EVENT(CRASH, SHORT, "at truncations", STATE, 50,
-          "'when': {'writing': 'any', 'what': 'truncation'}, 'odds': '70%', "
-          "'after': {'exponential': '10ms'}"),
-    EVENT(CRASH, SHORT, "at restarts", WRITES, 20,
-          "'when': {'restarted': 'any'}, 'odds': '30%', 'after': '0ms..80ms'"),
-    EVENT(ISOLATION, LONG, "at changes of members", MEMBERS | STATE, 40,
-          "'when': {'configured': 'any'}, 'odds': '30%', 'after': '0ms..5ms'"),
+    {.row = {"at any time", ANY, 1, NULL}},
+    {{"at elections", ANY, 1, "{'leader_elected': 'any'}"},
+     "'0ms..200ms'",
+     95,
+     .cause = LEADER_RESTARTS},
+    {{"at votes", ANY, 1, VOTED}, "'0ms..2ms'", 20, .cause = LEADER_RESTARTS},
+    {{"at writes", ANY, 1, "{'writing': 'any'}"},
+     "'0ms..3ms'",
+     2,
+     .cause = COMMAND},
+    {{"at commits", ANY, 1, "{'committed': 1}"}, "'0s'", 3, .cause = COMMAND},
+    {{"at restarts", ANY, 1, "{'restarted': 'any'}"},
+     "'0ms..80ms'",
+     30,
+     .cause = LEADER_RESTARTS},
+    {{"at snapshots", STATE | SNAPSHOTS, 1,
+      "{'writing': 'any', 'what': 'snapshot'}"},
+     "'0ms..4ms'",
+     20,
+     .cause = "'compact': 'all'"},
+    {{"at installs", STATE | SNAPSHOTS, 1, "{'restored': 'any'}"},
+     "{'exponential': '2ms'}",
+     80,
+     .logs = COMPACTS},
+    {{"at backlogs", STATE, 1, "{'committed': 1, 'backlog': 4}"},
+     "'0ms..15ms'",
+     60,
+     .logs = LAGS},
+    {{"at truncations", STATE, 1, "{'writing': 'any', 'what': 'truncation'}"},
+     "{'exponential': '10ms'}",
+     70,
+     .logs = DIVERGES},
+    {{"at transfers", STATE | SIM_FEATURE_TRANSFER, 1, VOTED},
+     "'0s'",
+     50,
+     .cause = "'transfer': 'a follower'"},
+    {{"at additions", MEMBERS | STATE, 1, CONFIGURED},
+     "'0ms..5ms'",
+     30,
+     .cause = "'add': 'a stranger', 'joint': false",
+     /* A new server is often added before it can be reached. */
+     .before = "'isolate': 'strangers', 'for': '50ms'"},
+    {{"at removals", MEMBERS | STATE, 1, CONFIGURED},
+     "'0ms..5ms'",
+     30,
+     .cause = "'remove': 'a node', 'joint': false"},
 };
 
 const struct compose_table compose_events = TABLE(events);
+
+static const struct compose_background backgrounds[] = {
+    {{"at elections", ELECTIONS, 75, NULL}, COMPOSE_ISOLATION},
+    {{"at elections", ELECTIONS | STATE, 40, NULL}, COMPOSE_TIMER},
+    /* A step back renews a lease that is measured by the time of day. */
+    {{"at elections", READS | COMPOSE_TIME_OF_DAY, 60, NULL}, COMPOSE_TIMER},
+    {{"at votes", ELECTIONS | STATE, 70, NULL}, COMPOSE_ISOLATION},
+    {{"at votes", READS | STATE, 50, NULL}, COMPOSE_ISOLATION},
+    {{"at votes", ELECTIONS, 30, NULL}, COMPOSE_CRASH},
+    {{"at transfers", HANDOVERS, 100, NULL}, COMPOSE_ISOLATION},
+    {{"at writes", WRITES, 25, NULL}, COMPOSE_CRASH},
+    {{"at snapshots", WRITES | STATE | SNAPSHOTS, 30, NULL}, COMPOSE_CRASH},
+    {{"at installs", WRITES | STATE | SNAPSHOTS, 60, NULL}, COMPOSE_CRASH},
+    {{"at installs", STATE | SNAPSHOTS, 40, NULL}, COMPOSE_TIMER},
+    {{"at backlogs", WRITES | STATE, 100, NULL}, COMPOSE_CRASH},
+    {{"at truncations", STATE, 50, NULL}, COMPOSE_CRASH},
+};
+
+const struct compose_table compose_backgrounds = TABLE(backgrounds);
 
 /* --- clients and settings ------------------------------------------------- */
 
@@ -253,32 +291,51 @@ const struct compose_table compose_events = TABLE(events);
 static const struct compose_workload workloads[] = {
     {{"Light load", ANY, 1, "'clients': 2, 'rate': '25/s', 'keys': 2"},
      ELECTIONS,
-     "0, 3, 7"},
+     "0, 3, 7",
+     false},
     {{"Few commands", STATE, 3,
       "'clients': 2, 'rate': '12/s', 'keys': 2, 'once': '50%'"},
      ELECTIONS,
-     "0, 0, 3"},
+     "0, 0, 3",
+     false},
     {{"Many reads of one key", COMPOSE_READS, 3,
       "'clients': 8, 'rate': '100/s', 'keys': 1, 'appends': '0%', 'deletes': "
       "'0%', 'operations': {'set': 3, 'read': 7}"},
      READS,
-     "0, 0, 20"},
+     "0, 0, 20",
+     false},
     {{"Keys that are written once", ANY, 2,
       "'clients': 4, 'rate': '35/s', 'keys': 1, 'once': '100%', 'appends': "
       "'0%', 'give_up': '100ms', 'operations': {'set': 1}"},
      WRITES,
-     "0, 3, 7, 20"},
+     "0, 3, 7, 20",
+     false},
     {{"Appends", ANY, 1,
       "'clients': 4, 'rate': '35/s', 'keys': 1, 'once': '100%', 'appends': "
       "'50%', 'operations': {'set': 4, 'read': 1}"},
      WRITES,
-     "0, 3, 7, 20"},
+     "0, 3, 7, 20",
+     false},
     {{"Values of 4 KB", COMPOSE_LARGE, 2,
       "'clients': 4, 'rate': '22/s', 'keys': 1, 'once': '100%', 'deletes': "
       "'0%', 'give_up': '100ms', 'operations': {'set': 1}, "
       "'value_bytes': " DIGITS_OF(COMPOSE_LARGE_BYTES)},
      WRITES,
-     "0, 0, 0, 20"},
+     "0, 0, 0, 20",
+     false},
+    {{"Values of 40 KiB", COMPOSE_HUGE, 0,
+      "'clients': 2, 'rate': '8/s', 'keys': 8, 'once': '100%', 'deletes': "
+      "'0%', 'give_up': '100ms', 'operations': {'set': 1}, "
+      "'value_bytes': " DIGITS_OF(COMPOSE_HUGE_BYTES)},
+     WRITES,
+     "0, 0, 7",
+     false},
+    {{"No commands after the prelude", STATE, 2,
+      "'clients': 2, 'rate': '25/s', 'keys': 2, 'give_up': '100ms', "
+      "'operations': {'set': 1}"},
+     WRITES,
+     "0",
+     .is_idle = true},
 };
 
 const struct compose_table compose_workloads = TABLE(workloads);
@@ -293,10 +350,9 @@ static const struct compose_size sizes[] = {
 const struct compose_table compose_sizes = TABLE(sizes);
 
 const char compose_settings[] =
-    "'raft': {'pre_vote': {'one_of': [true, true, false]}, "
+    "'pre_vote': {'one_of': [true, true, false]}, "
     "'check_quorum': {'one_of': [true, false]}, "
-    "'max_entries_per_message': {'one_of': [1, 2, 64, 64]}, "
-    "'max_bytes_per_message': {'one_of': [96, 65536, 65536]}}, "
+    "'max_entries_per_message': {'one_of': [1, 2, 64, 64]}}, "
     "'network': {'duplicate': {'one_of': ['0%', '0%', '10%']}}, "
     "'host': {'preempts': {'one_of': [true, false]}}, "
     "'disk': {'unfinished_writes': "
@@ -313,15 +369,7 @@ const char compose_probes[] =
 
 static const struct compose_ending endings[] = {
     {.row = {"all heals", ANY, 3, NULL}},
-    {{"the leader stays down", ANY, 1, "'crash': 'minority with leader'"},
-     .is_permanent = true},
-    {{"the leader stays down", ELECTIONS, 7, "'crash': 'minority with leader'"},
-     .is_permanent = true},
-    {{"a minority stays down", ANY, 1, "'crash': 'minority'"},
-     .is_permanent = true},
-    {{"a minority stays silent", ELECTIONS, 2, "'pause': 'minority'"},
-     .is_permanent = true},
-    {{"the power fails", ANY, 1, "'crash': 'all', 'for': '1ms..100ms'"},
+    {{"the power fails", ANY, 2, "'crash': 'all', 'for': '1ms..100ms'"},
      .loses_unsynced = true},
     {{"the power fails after the recovery", WRITES, 3,
       "'when': {'progress': 'any'}, 'crash': 'all', 'for': '1ms'"},

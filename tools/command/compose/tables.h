@@ -3,16 +3,19 @@
  * A row's `json` is a part of a scenario, with ' in place of ". Its times suit
  * the default election timeout of 150 to 300 ms. In an action, $N stands for
  * target nodes, $L for the two ends of links, and $T for a delay. The sequence
- * is the scenario's three main faults, and the ending is what follows them. */
+ * is the scenario's three main faults, and the ending is what follows them. The
+ * focus is the fault at an event that covering.h chooses. */
 #ifndef TOOLS_COMPOSE_TABLES_H
 #define TOOLS_COMPOSE_TABLES_H
 
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <string.h>
 
-/* Each workload has one of three aims, which a row can list in `needs`. A run
- * keeps to one, because faults that test elections would starve clients. */
+/* Each workload has one of three aims, which a row can list in `needs`. What is
+ * drawn keeps to it, because faults that test elections would starve clients.
+ * What covering.h forces need not. */
 #define COMPOSE_FOR_ELECTIONS (UINT64_C(1) << 48)
 #define COMPOSE_FOR_READS (UINT64_C(1) << 49)
 #define COMPOSE_FOR_WRITES (UINT64_C(1) << 50)
@@ -50,6 +53,19 @@ enum compose_kind {
     COMPOSE_KINDS     /* The number of kinds. */
 };
 
+/* The kinds that may hit one node for good, and leave a majority working. */
+#define COMPOSE_KINDS_THAT_STAY                                                \
+    (1u << COMPOSE_ISOLATION | 1u << COMPOSE_CUT | 1u << COMPOSE_PAUSE |       \
+     1u << COMPOSE_CRASH)
+
+/* What a prelude does to the logs. */
+enum {
+    COMPOSE_LAGS = 1,     /* A node lacks committed entries. */
+    COMPOSE_DIVERGES = 2, /* A node has entries that it will have to drop. */
+    COMPOSE_COMPACTS =
+        4, /* The leader has dropped the entries that it lacks. */
+};
+
 /* How long a fault lasts. */
 enum compose_span {
     COMPOSE_INSTANT,  /* It has no duration, and so no "for" in JSON. */
@@ -75,30 +91,43 @@ struct compose_timed_fault {
 struct compose_prelude {
     struct compose_row row; /* Without a name or a `json`. */
     uint64_t aim;           /* COMPOSE_FOR_..., or 0. */
+    uint32_t logs;          /* COMPOSE_LAGS and its like. */
     /* The sequence starts at the first one's end. Unused ones have no name. */
     struct compose_timed_fault faults[3];
 };
 
-/* An event, such as an election, that starts a fault each time. The `json` is a
- * nemesis without an action. The weight is the percentage of runs with it. */
+/* An event, such as an election, at which a fault strikes. The `json` is the
+ * "when" of a nemesis, or NULL for a time that is drawn. */
 struct compose_event {
     struct compose_row row;
-    enum compose_kind usual_kind; /* The kind of most faults that it starts. */
-    const char *duration;         /* How long they last, as JSON. */
+    const char *after;  /* The fault's delay, as JSON. */
+    uint32_t odds;      /* The percentage of events at which a fault repeats. */
+    const char *cause;  /* An action that leads to the event, or NULL. */
+    const char *before; /* An action that comes just before that, or NULL. */
+    uint32_t logs;      /* What the prelude has to do for it: COMPOSE_LAGS... */
 };
 
+/* A further fault that repeats at an event. The weight is the percentage of
+ * runs with it, and the name is that of its compose_event. */
+struct compose_background {
+    struct compose_row row;
+    enum compose_kind usual_kind; /* The kind of most faults that it starts. */
+};
+
+/* A weight of 0 marks a load that is costly, and so never drawn by choice. */
 struct compose_workload {
     struct compose_row row;
     uint64_t aim; /* COMPOSE_FOR_... */
     /* Log entries between snapshots, as a list to draw from: "0, 3, 7". */
     const char *snapshots_every;
+    bool is_idle; /* Whether the clients stop before the prelude ends. */
 };
 
-/* How a run ends. The `json` is an action after the sequence, or NULL. */
+/* How a run ends if no fault stays. The `json` is an action after the sequence,
+ * or NULL. */
 struct compose_ending {
     struct compose_row row;
     bool loses_unsynced; /* Whether each crash of the run is a power failure. */
-    bool is_permanent;   /* Whether the action is never undone. */
     bool has_trigger;    /* Whether `json` waits for an event ("when"). */
 };
 
@@ -115,22 +144,55 @@ struct compose_table {
 };
 
 extern const struct compose_table compose_faults, compose_preludes,
-    compose_events, compose_workloads, compose_sizes, compose_endings;
+    compose_events, compose_backgrounds, compose_workloads, compose_sizes,
+    compose_endings;
 
 /* Tables of struct compose_row, for $N and $L. The "event" tables can refer to
- * "it", the node to which the event happened. */
+ * "it", the node to which the event happened. Their links depend on $N. */
 extern const struct compose_table compose_targets, compose_event_targets,
     compose_links, compose_event_links;
 
-/* The size of the values that clients write in the workload of large values. */
+/* The targets of the focus. The one without `json` is for faults that have no
+ * $N or $L, such as a crash of all nodes. */
+extern const struct compose_table compose_focus_targets;
+
+static inline const void *compose_row_at(const struct compose_table *table,
+                                         size_t index)
+{
+    return (const char *)table->rows + index * table->size;
+}
+
+static inline bool compose_is_supported(const struct compose_row *row,
+                                        uint64_t support)
+{
+    return (row->needs & ~support) == 0;
+}
+
+/* Returns whether a target is the node to which the event has happened. */
+static inline bool compose_is_about_event(const struct compose_row *target)
+{
+    return target->json != NULL && strcmp(target->json, "'it'") == 0;
+}
+
+/* Returns whether the fault can hit a row of compose_focus_targets. */
+static inline bool compose_fits_target(const struct compose_fault *fault,
+                                       const struct compose_row *target)
+{
+    bool has_target = strstr(fault->row.json, "$N") != NULL ||
+                      strstr(fault->row.json, "$L") != NULL;
+    return has_target == (target->json != NULL);
+}
+
+/* The sizes of the values in the workloads of large and of huge values. */
 #define COMPOSE_LARGE_BYTES 4000
+#define COMPOSE_HUGE_BYTES 40960
 
 /* The values of $T: below, near and above the election timeout. */
 #define COMPOSE_N_DELAYS 5u
 extern const uint32_t compose_delays_ms[COMPOSE_N_DELAYS];
 
-/* JSON members that make the settings random. The last one, the object "disk",
- * lacks its closing brace. */
+/* JSON members that make the settings random. It begins within the object
+ * "raft", and ends within the object "disk". */
 extern const char compose_settings[];
 
 /* JSON of two nemeses: write to each new leader, and read from the old one. */

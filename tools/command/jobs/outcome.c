@@ -75,6 +75,7 @@ static const struct field outcome_fields[] = {
     {"idle", FIELD_FLAG, AT(was_idle)},
     {"struck_steps", FIELD_HASH, AT(struck.steps)},
     {"struck_nemeses", FIELD_HASH, AT(struck.nemeses)},
+    {"points", FIELD_HASH, AT(points)},
     {"lacks", FIELD_FEATURES, AT(lacks)},
     {"is_without", FIELD_FEATURES, AT(lacks_optional)},
     {"guesses", FIELD_STRINGS, AT(guesses)},

@@ -50,7 +50,8 @@ struct outcome {
     char unsynced_folder[64];
     /* Whether the nodes report no commit index and acknowledged no write. */
     bool was_idle;
-    struct sim_struck struck;          /* Masks of the faults that happened. */
+    struct sim_struck struck; /* Masks of the faults that happened. */
+    uint64_t points; /* POINT_BIT() of each point reached, for a test. */
     uint64_t counts[RUN_COUNTS];       /* Counters of unusual events. */
     struct property_counts properties; /* Evaluations of each property. */
     struct outcome_metrics metrics;

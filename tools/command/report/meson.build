@@ -8,6 +8,7 @@ command_sources += files(
   'implementation.c',
   'junit.c',
   'origin.c',
+  'points.c',
   'property_counts.c',
   'remark_counts.c',
   'report.c',

@@ -16,6 +16,7 @@
 #include "tools/command/program/program.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"
+#include "tools/command/report/points.h"
 #include "tools/command/report/property_counts.h"
 #include "tools/command/report/report.h"
 #include "tools/command/report/result_json.h"
@@ -351,6 +352,9 @@ static void put_ending(struct sim_json_writer *json,
         json_put_if_true(json, "idle", result->was_idle);
         sim_json_put_hash(json, "struck_steps", result->struck.steps);
         sim_json_put_hash(json, "struck_nemeses", result->struck.nemeses);
+    }
+    if (report->options->is_brief && report->options->keeps_coverage) {
+        sim_json_put_hash(json, "points", points_reached(result));
     }
     if (result->verdict == SIM_VERDICT_CONTRACT) {
         sim_json_put_text(json, "contract", result->contract);

@@ -207,6 +207,19 @@ void adapt_scale(cJSON *scenario, uint64_t timeout_us)
           (struct ratio){timeout_us, adapt_usual_timeout_us()});
 }
 
+void adapt_retime_faults(cJSON *scenario, uint32_t percent)
+{
+    static const char *const names[] = {"faults", "nemeses", "duration"};
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        cJSON *item = json_member(scenario, names[i]);
+        /* Other times of the scenario may need its whole duration. */
+        bool may_change = percent > 100 || !cJSON_IsString(item);
+        if (item != NULL && may_change) {
+            scale(item, sim_key_find(names[i]), (struct ratio){percent, 100});
+        }
+    }
+}
+
 /* --- for any implementation ----------------------------------------------- */
 
 /* Lifts the limits on bandwidth. Without flow control, a narrow link fills with

@@ -18,6 +18,10 @@ uint64_t adapt_usual_timeout_us(void);
  * nodes are assumed to have no others, and the checks rely on them. */
 void adapt_scale(cJSON *scenario, uint64_t timeout_us);
 
+/* Scales the times of a valid scenario's faults and nemeses, and its duration.
+ * The nodes keep their timeouts. */
+void adapt_retime_faults(cJSON *scenario, uint32_t percent);
+
 /* Makes a valid scenario expect only what every correct Raft achieves, whatever
  * its speed and features. Removes what nodes of this type cannot work with:
  * reordered messages, clock drift or narrow links. */

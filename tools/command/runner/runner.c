@@ -277,7 +277,9 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
     program_begin_notes(live.options.node_type, !options->is_brief);
     struct sim_simulation *simulation =
         sim_simulation_new(scenario, &live.options);
-    if (options->is_brief) {
+    if (options->is_brief && options->keeps_coverage) {
+        sim_simulation_skip_waits(simulation);
+    } else if (options->is_brief) {
         sim_simulation_skip_statistics(simulation);
     }
     if (options->samples != NULL) {

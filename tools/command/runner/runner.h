@@ -30,13 +30,14 @@ struct runner_options {
     struct sim_options simulation; /* The runner sets its trace. */
     const char *node;              /* The value of --node. */
     FILE *trace;                   /* File for the trace, or NULL. */
-    bool verbose;       /* Whether the trace goes to stderr as well. */
-    bool reports_death; /* Whether a crash prints its seed and step. */
-    bool situations;    /* Whether the summary lists each coverage point. */
-    bool is_brief;      /* Whether to skip statistics, for speed. */
-    bool is_quiet;      /* Whether to discard what the nodes print. */
-    bool finds_blame;   /* Whether runner_run() sets the outcome's `blame`. */
-    const char *rule;   /* Name of a rule to check in each step, or NULL. */
+    bool verbose;        /* Whether the trace goes to stderr as well. */
+    bool reports_death;  /* Whether a crash prints its seed and step. */
+    bool situations;     /* Whether the summary lists each coverage point. */
+    bool is_brief;       /* Whether to skip statistics, for speed. */
+    bool keeps_coverage; /* Whether a brief run counts coverage points. */
+    bool is_quiet;       /* Whether to discard what the nodes print. */
+    bool finds_blame;    /* Whether runner_run() sets the outcome's `blame`. */
+    const char *rule;    /* Name of a rule to check in each step, or NULL. */
 
     /* Each of the rest may be NULL. */
     struct sim_remarks *remarks; /* Gets notes on parts without effect. */

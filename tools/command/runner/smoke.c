@@ -61,6 +61,9 @@ static struct strvec settings_of(const struct smoke_run *run)
         strvec_add(&set, "workload.value_bytes=%u", run->command_bytes);
         strvec_add(&set, "workload.operations.read=%d", part == PROGRAM_READS);
         strvec_add(&set, "expect.progress_within=never");
+        /* A mistake in another request must not pass for a limit. */
+        strvec_add(&set, "workload.appends=0%%");
+        strvec_add(&set, "workload.deletes=0%%");
     }
     return set;
 }
@@ -258,7 +261,16 @@ bool smoke_cuts_commands(const struct sim_node_type *type, uint32_t bytes)
 uint64_t smoke_compose_support(const struct sim_node_type *type)
 {
     uint64_t support = compose_support(type);
-    bool cuts = (support & COMPOSE_LARGE) != 0 &&
-                smoke_cuts_commands(type, COMPOSE_LARGE_BYTES);
-    return cuts ? support & ~COMPOSE_LARGE : support;
+    if ((support & COMPOSE_HUGE) == 0 ||
+        !smoke_cuts_commands(type, COMPOSE_HUGE_BYTES)) {
+        return support;
+    }
+    static const struct sim_node_type *last_type;
+    static bool cuts_large;
+    if (type != last_type) {
+        last_type = type;
+        cuts_large = try_length(type, PROGRAM_PROPOSALS, COMPOSE_LARGE_BYTES,
+                                1) == SMOKE_REFUSED;
+    }
+    return support & ~(COMPOSE_HUGE | (cuts_large ? COMPOSE_LARGE : 0));
 }

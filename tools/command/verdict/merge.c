@@ -1,6 +1,7 @@
 /* Joins the results of the shards (machines' shares) of `raftsim test`. */
 #include <string.h>
 
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/verdict/verdict.h"
 
@@ -29,6 +30,29 @@ static const char *why_not_mergeable(const struct test_verdict *verdict,
     return NULL;
 }
 
+/* A point is missed only if no shard has reached it. */
+static void merge_points(struct test_verdict *verdict,
+                         const struct test_verdict *other)
+{
+    struct strvec missed = verdict->missed_points;
+    verdict->missed_points = (struct strvec){0};
+    strvec_add_all(&missed, &other->missed_points);
+    strvec_add_all(&verdict->reached_points, &other->reached_points);
+    strvec_sort(&missed);
+    strvec_sort(&verdict->reached_points);
+    for (size_t i = 0; i < missed.count; i++) {
+        if (!strvec_has(&verdict->reached_points, missed.items[i]) &&
+            !strvec_has(&verdict->missed_points, missed.items[i])) {
+            strvec_add(&verdict->missed_points, "%s", missed.items[i]);
+        }
+    }
+    strvec_free(&missed);
+    if (verdict->shards.count == 1) {
+        strvec_free(&verdict->reached_points);
+        verdict->reached_points = (struct strvec){0};
+    }
+}
+
 bool test_verdict_merge(struct test_verdict *verdict,
                         struct test_verdict *other, const char *path)
 {
@@ -40,6 +64,7 @@ bool test_verdict_merge(struct test_verdict *verdict,
     if (shards_present(&verdict->shards) == verdict->shards.count) {
         verdict->shards = shards_one(1, 1);
     }
+    merge_points(verdict, other);
     field_rows_merge(test_verdict_fields, verdict, other);
     property_counts_add(&verdict->properties, &other->properties);
     lines_add(&verdict->lines, &other->lines);

@@ -10,6 +10,7 @@ command_sources += files(
   'posix.c',
   'probe.c',
   'reasons.c',
+  'retries.c',
   'schedule.c',
   'search.c',
   'stage.c',

@@ -26,6 +26,8 @@ struct test_entry {
     uint32_t required_seeds;       /* A pass needs the seeds from 1 to this. */
     /* Number of its latest consecutive runs that repeated an old failure. */
     uint32_t repeats;
+    bool has_run;           /* Whether this shard has made a required run. */
+    bool has_reached_point; /* Whether a run did what the scenario is for. */
 };
 
 struct test_plan {

@@ -144,4 +144,9 @@ void test_add_pairs(struct sim_text *text, const struct test_verdict *verdict)
     } else { /* A fault that found nothing to act on comes again later. */
         sim_text_put(text, "; more runs retry the rest.");
     }
+    if (pairs->n_combinations > 0) {
+        sim_text_add(text,
+                     " It met %" PRIu64 " of %" PRIu64 " pairs of conditions.",
+                     test_pairs_met(pairs), pairs->n_combinations);
+    }
 }

@@ -63,6 +63,7 @@ static bool take_required(struct test_stage *self,
 {
     self->test->verdict.required_made++;
     test_take_run(self->test, source, outcome);
+    test_note_point(self->test, source->entry, outcome);
     note_pace(self->test, outcome);
     return !test_has_attacks(self->test);
 }
@@ -90,8 +91,8 @@ static void run_further_seeds(struct test *test)
         test_schedule_rounds(&test->plan, test->budget);
     struct test_stage stage = test_stage_new(test, false);
     if (schedule.runs_for_pairs > 0) {
-        test->verdict.pairs.n_kinds =
-            compose_n_kinds(test->plan.target.compose_support);
+        test_pairs_begin(&test->verdict.pairs,
+                         test->plan.target.compose_support);
         test->verdict.pairs.runs_for_all = schedule.runs_for_pairs;
     }
     stage.plan.shards = test->budget.runs == 0 ? test->budget.shards : 0;
@@ -186,6 +187,7 @@ bool test_search(struct test *test)
     test->progress.n_runs =
         test_shard_runs(budget->runs, budget->shard, budget->shards);
     run_required(test);
+    test_retry_points(test);
     test->is_past_floor = true;
     run_further_seeds(test);
     test_follow_up(test);

@@ -78,7 +78,7 @@ static char *take_composed(struct test *test, const struct outcome *outcome)
 {
     struct composition composition =
         composition_new(test->plan.target.compose_support, outcome->seed);
-    test_pairs_add_run(&test->verdict.pairs, &composition, outcome->struck);
+    test_pairs_add_run(&test->verdict.pairs, &composition, outcome);
     char *faults = outcome->failure != NULL || outcome->n_survived > 0
                        ? compose_name_faults(&composition, outcome->struck)
                        : NULL;

@@ -64,6 +64,10 @@ void test_note_broken_rules(struct test *test, const struct test_source *source,
 void test_note_unsynced(struct test *test, const struct test_source *source,
                         const struct outcome *outcome);
 
+/* Notes whether a run has done what the plan's entry `index` is for. */
+void test_note_point(struct test *test, size_t index,
+                     const struct outcome *outcome);
+
 /* Returns a scenario's text for this seed, adapted to the Raft under test, to
  * be freed; NULL after printing why not. `with_set` applies --set as well. */
 char *test_read_adapted(const struct test *test,

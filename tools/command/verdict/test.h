@@ -76,6 +76,10 @@ bool test_search(struct test *test);
  * it is given, or if that cannot be found out (probe.c). */
 uint64_t test_find_timeout_us(struct test *test);
 
+/* Retries the required scenarios that have missed their point, and records
+ * those that still do (retries.c). */
+void test_retry_points(struct test *test);
+
 /* Returns whether a run that broke a rule is still to be attacked. */
 bool test_has_attacks(const struct test *test);
 

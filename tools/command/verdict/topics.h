@@ -7,6 +7,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "tools/command/report/points.h"
+
 #define TEST_MAX_TOPICS 40u           /* Upper bound on test_n_topics. */
 #define TEST_MAX_OWNED_CHECKS 4u      /* Most `owned_checks` of a topic. */
 #define TEST_LARGE_VALUE_BYTES 40960u /* Size of a client's large value. */
@@ -44,6 +46,7 @@ struct test_scenario {
     uint32_t replaced_seeds;
     bool is_unlimited;     /* Whether a long test runs ever more seeds of it. */
     bool has_large_values; /* Whether values have TEST_LARGE_VALUE_BYTES. */
+    enum point point;      /* The situation that it is for. */
     enum test_rank rank;
     enum test_visibility visibility;
 };
@@ -91,5 +94,9 @@ uint32_t test_required_seeds(const struct test_scenario *scenario,
 
 /* Returns how many seeds the swarm `name` runs before another scenario. */
 uint32_t test_swarm_batch_size(const char *name);
+
+/* Returns the point of the scenario test/NAME, or POINT_NONE if it is unknown.
+ */
+enum point test_point_of(const char *name);
 
 #endif

@@ -297,6 +297,8 @@ void test_verdict_clear(struct test_verdict *verdict)
     strvec_free(&verdict->guesses);
     strvec_free(&verdict->set);
     strvec_free(&verdict->left_out);
+    strvec_free(&verdict->missed_points);
+    strvec_free(&verdict->reached_points);
     free(verdict->omitted);
     lines_clear(&verdict->lines);
     free(verdict->node);

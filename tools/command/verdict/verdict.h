@@ -64,6 +64,9 @@ struct test_verdict {
     struct strvec guesses;     /* What raftsim assumed about the node. */
     struct strvec set;         /* KEY=VALUE overrides (--set). */
     struct strvec left_out;    /* Names of scenarios that `set` cannot fit. */
+    /* Required scenarios of which no run has reached the point; and, while
+     * shards are missing, those of which one has. */
+    struct strvec missed_points, reached_points;
     struct test_omitted *omitted; /* Each scenario that is not run. */
     size_t n_omitted, omitted_capacity;
     /* For each topic, why none of its scenarios is run, if that is so. */

@@ -344,6 +344,7 @@ static enum exit_code run_once(struct run *run, const char *path,
     run->runner.remarks = &remarks;
     run->runner.is_brief =
         run_is_brief(run) && !run->request.guided && !run->request.diagnose;
+    run->runner.keeps_coverage = run->request.identify && run->request.lines;
     run->runner.trace = run->trace;
     run->runner.finds_blame = finds_blame_at_once(run);
     if (run->trace != NULL && simulation->trace_format == SIM_TRACE_STORY) {

@@ -10,6 +10,7 @@
 #include "tools/command/cli/strvec.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/features.h"
+#include "tools/command/report/points.h"
 #include "tools/command/report/scope.h"
 #include "tools/command/subcommands/test/screen.h"
 #include "tools/command/verdict/topics.h"
@@ -38,6 +39,34 @@ static void add_unparsed_reads(struct sim_text *text,
             text,
             "Not checked: %s whose reply fit no pattern, such as an error.",
             sim_count(count, "read").text);
+    }
+}
+
+static void add_missed_points(struct sim_text *text,
+                              const struct test_verdict *verdict)
+{
+    const struct strvec *names = &verdict->missed_points;
+    for (size_t i = 0; i < names->count; i++) {
+        sim_text_add(text, "%s%s in test/%s",
+                     i == 0 ? "Not tested, because no run got there: " : "; ",
+                     point_text(test_point_of(names->items[i])),
+                     names->items[i]);
+    }
+    if (names->count > 0) {
+        sim_text_put(text, ".");
+    }
+}
+
+static void add_late_campaigns(struct sim_text *text,
+                               const struct test_verdict *verdict)
+{
+    uint64_t count = test_sum(verdict->counts[RUN_COUNT_LATE_CAMPAIGN]);
+    if (count > 0) {
+        sim_text_add(
+            text,
+            "Remark: in %s of test/composed, a working majority "
+            "without a leader began no term for five election timeouts.",
+            sim_count(count, "run").text);
     }
 }
 
@@ -99,6 +128,10 @@ struct strvec test_caveats(const struct test_verdict *verdict,
                              "node states a lower limit.");
     }
     add_unparsed_reads(&text, verdict);
+    flush_caveat(&caveats, &text);
+    add_missed_points(&text, verdict);
+    flush_caveat(&caveats, &text);
+    add_late_campaigns(&text, verdict);
     flush_caveat(&caveats, &text);
     add_unchecked_properties(&text, verdict);
     flush_caveat(&caveats, &text);
@@ -215,6 +248,10 @@ void test_print_scope_briefly(const struct test_verdict *verdict, FILE *out)
         strvec_enumerate(&text, &gaps);
         sim_text_put(&text, ". -v has the details.");
     }
+    test_print_paragraph(&text, 0, out);
+    add_missed_points(&text, verdict);
+    test_print_paragraph(&text, 0, out);
+    add_late_campaigns(&text, verdict);
     test_print_paragraph(&text, 0, out);
     add_unparsed_reads(&text, verdict);
     test_print_paragraph(&text, 0, out);

@@ -1,0 +1,143 @@
+/* Checks that each required scenario of `raftsim test` has reached its point:
+ * the situation that it is for. A Raft may be too quick or too slow for the
+ * script's waits, so a scenario that has not gets other timings. */
+#include <stdlib.h>
+
+#include "sim/base/memory.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/cli/strvec.h"
+#include "tools/command/report/points.h"
+#include "tools/command/runner/adapt.h"
+#include "tools/command/verdict/stage.h"
+
+/* The script's times in each retry, in percent. Each also has another seed. */
+static const uint32_t percents[] = {100, 200, 50, 100};
+
+#define N_RETRIES (sizeof percents / sizeof *percents)
+
+struct retries {
+    struct test_stage stage;
+    size_t *entries; /* For each item of the stage, its entry in the plan. */
+    size_t n_taken;  /* Outcomes so far; each item has one. */
+};
+
+/* Returns whether each step of the script took place, unless it is optional. */
+static bool has_followed_script(const struct test *test,
+                                const struct test_entry *entry,
+                                const struct outcome *outcome)
+{
+    uint64_t seed = outcome->seed;
+    char *path =
+        test_plan_path(&test->plan, entry->topic, entry->scenario.name);
+    struct sim_scenario *scenario = input_scenario(path, &seed);
+    bool is_whole = scenario != NULL;
+    for (uint32_t i = 0; is_whole && i < scenario->n_faults && i < 64; i++) {
+        is_whole = scenario->faults[i].optional ||
+                   (outcome->struck.steps >> i & 1) != 0;
+    }
+    sim_scenario_free(scenario);
+    free(path);
+    return is_whole;
+}
+
+void test_note_point(struct test *test, size_t index,
+                     const struct outcome *outcome)
+{
+    struct test_entry *entry = &test->plan.entries[index];
+    enum point point = entry->scenario.point;
+    entry->has_run = true;
+    entry->has_reached_point = entry->has_reached_point ||
+                               point == POINT_NONE ||
+                               ((outcome->points & POINT_BIT(point)) != 0 &&
+                                has_followed_script(test, entry, outcome));
+}
+
+static bool misses_point(const struct test_entry *entry)
+{
+    return entry->has_run && !entry->has_reached_point;
+}
+
+/* Returns the path of the scenario with other times, or NULL after an error. */
+static const char *write_retimed(struct test *test,
+                                 const struct test_source *source,
+                                 uint64_t seed, uint32_t percent)
+{
+    char *text = test_read_adapted(test, source, seed, true);
+    cJSON *tree = cJSON_Parse(text);
+    const char *path = NULL;
+    if (tree != NULL) {
+        adapt_retime_faults(tree, percent);
+        char *changed = json_print(tree);
+        path = test_write_scratch(test, source->name, changed);
+        free(changed);
+    }
+    cJSON_Delete(tree);
+    free(text);
+    return path;
+}
+
+static bool take_retry(struct test_stage *self,
+                       const struct test_source *source,
+                       const struct outcome *outcome)
+{
+    struct retries *retries = (struct retries *)self;
+    test_note_point(self->test, retries->entries[retries->n_taken++], outcome);
+    test_take_run(self->test, source, outcome);
+    return true;
+}
+
+/* Makes one more run of each scenario that misses its point. Returns whether
+ * all of them were made. */
+static bool retry_all(struct test *test, size_t attempt)
+{
+    struct retries retries = {
+        test_stage_new(test, true),
+        sim_calloc(test->plan.count, sizeof *retries.entries), 0};
+    retries.stage.take = take_retry;
+    for (size_t i = 0; i < test->plan.count && test->end == DRIVER_DONE; i++) {
+        const struct test_entry *entry = &test->plan.entries[i];
+        struct test_source source = {entry->topic, i,
+                                     .name = entry->scenario.name};
+        uint64_t seed = entry->required_seeds + 1 + attempt;
+        if (!misses_point(entry)) {
+            continue;
+        }
+        source.file = write_retimed(test, &source, seed, percents[attempt]);
+        source.topic = test_topic_of(TOPIC_FOLLOW_UP);
+        source.entry = 0;
+        if (source.file == NULL) {
+            test->end = DRIVER_GIVEN_UP;
+        } else {
+            retries.entries[retries.stage.plan.n_items] = i;
+            test_stage_add(&retries.stage, source, seed, 1);
+        }
+    }
+    bool is_done = test_stage_run(&retries.stage);
+    free(retries.entries);
+    return is_done;
+}
+
+void test_retry_points(struct test *test)
+{
+    struct test_verdict *verdict = &test->verdict;
+    /* A failure needs no such proof, and a black box could not give it. */
+    if (!scope_tests_state(&verdict->scope) || test->progress.n_failed > 0) {
+        return;
+    }
+    bool goes_on =
+        test->budget.runs == 0 || test->budget.runs >= test->plan.required_runs;
+    for (size_t i = 0; goes_on && i < N_RETRIES; i++) {
+        goes_on = retry_all(test, i) && test->progress.n_failed == 0;
+    }
+
+    for (size_t i = 0; i < test->plan.count; i++) {
+        const struct test_entry *entry = &test->plan.entries[i];
+        if (misses_point(entry)) {
+            strvec_add(&verdict->missed_points, "%s", entry->scenario.name);
+        } else if (entry->has_run && test->budget.shards > 1) {
+            strvec_add(&verdict->reached_points, "%s", entry->scenario.name);
+        }
+    }
+    strvec_sort(&verdict->missed_points);
+}
