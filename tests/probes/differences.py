@@ -111,10 +111,8 @@ DIFFERENCES = [
                "socket gets everything. `SO_RCVLOWAT` has no effect.",
                {"low_water_mark": "True"}),
     Difference(NATIVE, REFUSAL, "There is no multicast, control data, `SIOCOUTQ`, "
-               "`SOCK_SEQPACKET`, `pthread_cancel`, timer signal, or `kill` with a "
-               "blocked signal.",
-               {"missing_cancellation": REFUSED, "missing_signal_to_any_thread": REFUSED,
-                "missing_signal_from_a_timer": REFUSED,
+               "`SOCK_SEQPACKET`, `pthread_cancel` or timer signal.",
+               {"missing_cancellation": REFUSED, "missing_signal_from_a_timer": REFUSED,
                 "missing_count_of_unsent_bytes": REFUSED,
                 "missing_sequenced_packets": REFUSED}),
 

@@ -10,6 +10,7 @@
 #include <netinet/in.h>
 #include <pthread.h>
 #include <sched.h>
+#include <setjmp.h>
 #include <signal.h>
 #include <stdbool.h>
 #include <stdint.h>
@@ -108,6 +109,67 @@ static void send_ignored_signals(void)
     signal(SIGUSR1, SIG_IGN);
     printf("ignored signals: %d, %d\n", pthread_kill(other, SIGURG),
            pthread_kill(other, SIGUSR1));
+}
+
+static _Atomic long receiver;
+
+static void note_receiver(int signal)
+{
+    (void)signal;
+    receiver = syscall(SYS_gettid);
+}
+
+static void *signal_process(void *unused)
+{
+    usleep(1000);
+    kill(getpid(), SIGTERM);
+    return unused;
+}
+
+/* No other thread may exist yet, because it would take a blocked signal. */
+static void send_signals_to_process(void)
+{
+    pthread_t other;
+    sigset_t set;
+    sigaction(SIGTERM, &(struct sigaction){.sa_handler = note_receiver}, NULL);
+    pthread_create(&other, NULL, signal_process, NULL);
+    pthread_join(other, NULL);
+    while (receiver == 0) {
+        usleep(1000);
+    }
+    printf("the main thread gets the signal: %d\n", receiver == getpid());
+
+    sigemptyset(&set);
+    sigaddset(&set, SIGTERM);
+    sigprocmask(SIG_BLOCK, &set, NULL);
+    pthread_create(&other, NULL, signal_process, NULL);
+    printf("if all block it, sigwait gets %d\n", sigwaitinfo(&set, NULL));
+    pthread_join(other, NULL);
+
+    receiver = 0;
+    kill(getpid(), SIGTERM);
+    printf("it stays pending: %d\n", receiver == 0);
+    sigprocmask(SIG_UNBLOCK, &set, NULL);
+    printf("until a thread unblocks it: %d\n", receiver != 0);
+}
+
+static sigjmp_buf after_fault;
+
+static void leave_fault(int signal)
+{
+    sigset_t set;
+    sigprocmask(SIG_BLOCK, NULL, &set);
+    printf("a fault is blocked in its handler: %d\n",
+           sigismember(&set, signal));
+    siglongjmp(after_fault, 1);
+}
+
+static void handle_fault(void)
+{
+    sigaction(SIGILL, &(struct sigaction){.sa_handler = leave_fault}, NULL);
+    if (sigsetjmp(after_fault, 1) == 0) {
+        __asm__ volatile("ud2");
+    }
 }
 
 /* Reads the clock by the vsyscall page, if it exists, as Go up to 1.13 does. */
@@ -273,7 +335,9 @@ int main(int argc, char **argv)
         use_sparse_file();
         use_large_map();
         use_signal_stack();
+        send_signals_to_process();
         send_ignored_signals();
+        handle_fault();
         read_old_clock();
         pass_bad_buffers();
         bind_without_name();

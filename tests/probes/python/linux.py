@@ -569,6 +569,45 @@ def signal_ends_a_read_as_in_java() -> object:
     return signalled(read)
 
 
+def blocked_signals() -> list[int]:
+    return sorted(signal.pthread_sigmask(signal.SIG_BLOCK, []))
+
+
+@probe
+def raised_signal_is_blocked_in_its_handler() -> object:
+    """The handler raises it again, and changes the mask, which its return undoes."""
+    steps: list[object] = []
+
+    @ctypes.CFUNCTYPE(None, ctypes.c_int)
+    def handler(number: int) -> None:
+        steps.append(blocked_signals())
+        if len(steps) == 1:
+            call("raise", number)
+        signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGALRM])
+        steps.append("returns")
+
+    on_signal(0, handler, set_of(signal.SIGHUP))
+    signal.pthread_sigmask(signal.SIG_SETMASK, [])
+    call("raise", signal.SIGUSR2)
+    return steps, blocked_signals()
+
+
+@probe
+def ignoring_discards_a_pending_signal() -> object:
+    signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGUSR2])
+    call("raise", signal.SIGUSR2)
+    before = signal.SIGUSR2 in signal.sigpending()
+    on_signal(0, ctypes.c_void_p(signal.SIG_IGN))
+    return before, signal.SIGUSR2 in signal.sigpending()
+
+
+@probe
+def timer_signal_is_turned_off() -> object:
+    """Valkey does this at its start."""
+    return (signal.setitimer(signal.ITIMER_REAL, 0), signal.getitimer(signal.ITIMER_PROF),
+            call("getitimer", 9, ctypes.create_string_buffer(32)))
+
+
 # --- wrong arguments --------------------------------------------------------------------
 
 
@@ -934,13 +973,6 @@ def missing_cancellation() -> object:
     LIBC.pthread_create(ctypes.byref(thread), None, LIBC.pause, None)
     time.sleep(SHORT_S)
     return LIBC.pthread_cancel(thread), LIBC.pthread_join(thread, None)
-
-
-@probe
-def missing_signal_to_any_thread() -> object:
-    on_signal(SA_RESTART)
-    signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGUSR2])
-    return os.kill(os.getpid(), signal.SIGUSR2)
 
 
 @probe

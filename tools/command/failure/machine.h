@@ -27,7 +27,8 @@ static inline bool machine_has_changed(const struct sim_node_type *type,
      * and in where the Python kit preempts threads. Only the Python kit can
      * both trace statements (`watches`) and run a debugger (`debugs`). Version
      * 6 imitates 5 in all that it has changed. Version 7 differs from 6 only in
-     * the adapters for etcd, hashicorp and libraft, which imitate 6. */
+     * the native kit and the adapters for etcd, hashicorp and libraft, which
+     * all imitate 6. */
     bool preempts_python = scenario->preempts && type != NULL &&
                            program_declared(type).watches &&
                            program_declared(type).debugs;

@@ -267,10 +267,11 @@ static void write_scenario(const char *path)
                  "\"nodes\": %" PRIu32 ", \"duration\": \"%" PRIu64 "ms\", "
                  "\"raft\": {\"election_timeout\": \"%" PRIu64 "us\", "
                  "\"heartbeat_interval\": \"%" PRIu64 "us\"}, "
-                 "\"workload\": {\"clients\": 0}, "
+                 "\"workload\": {\"clients\": 0}, %s"
                  "\"expect\": {\"progress_within\": \"never\"}}",
                  machine.nodes, (machine.nodes + 3) * turn_ms(), timeout_us,
-                 timeout_us / 4);
+                 timeout_us / 4,
+                 machine.imitates_6 ? "\"machine_version\": 6, " : "");
     write_real(path, &text);
     bytes_free(&text);
 }

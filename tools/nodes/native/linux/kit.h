@@ -34,6 +34,7 @@ struct linux_machine {
     int process;          /* Result of getpid(). */
     bool is_go;           /* The program has the runtime of Go. */
     bool is_starting;     /* In the node's start-up: no random pauses. */
+    bool imitates_6;      /* The run is of machine version 6 or less. */
     uint64_t now_ns;      /* Time of the monotonic clock. */
     uint64_t day_ns;      /* Offset of the time of day from that clock. */
     uint64_t timeout_ns;  /* Lower bound of the timeout in the settings. */

@@ -8,6 +8,7 @@
 #include <sys/random.h>
 #include <sys/resource.h>
 #include <sys/sysinfo.h>
+#include <sys/time.h>
 #include <sys/utsname.h>
 
 #include "sim/kernel/kernel.h"
@@ -220,12 +221,31 @@ SYSCALL(capget, const void *header, void *sets)
     return 0;
 }
 
-SYSCALL(alarm, unsigned seconds)
+/* Such a timer is always off. Some servers turn it off at their start. */
+SYSCALL(setitimer, unsigned which, const struct itimerval *wanted,
+        struct itimerval *old)
 {
-    if (seconds > 0) {
+    if (which > ITIMER_PROF) {
+        return -EINVAL;
+    }
+    if (wanted != NULL && timerisset(&wanted->it_value)) {
         kit_refuse("a timer that sends a signal, such as alarm()");
     }
+    if (old != NULL) {
+        *old = (struct itimerval){{0, 0}, {0, 0}};
+    }
     return 0;
+}
+
+SYSCALL(getitimer, unsigned which, struct itimerval *setting)
+{
+    return call_setitimer(which, NULL, setting);
+}
+
+SYSCALL(alarm, unsigned seconds)
+{
+    const struct itimerval wanted = {.it_value.tv_sec = seconds};
+    return call_setitimer(ITIMER_REAL, &wanted, NULL);
 }
 
 SYSCALL_RETURNS(getppid, 1);

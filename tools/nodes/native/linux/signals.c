@@ -24,7 +24,8 @@ enum { BY_DEFAULT, IGNORED };
 
 static struct action actions[N_SIGNALS];
 
-void signals_deliver(siginfo_t *info, ucontext_t *context)
+/* Ends the program if the signal has no handler. */
+static void run_handler(siginfo_t *info, ucontext_t *context)
 {
     struct action *action = &actions[info->si_signo];
     const struct action taken = *action;
@@ -53,11 +54,20 @@ static uint64_t bit_of(int signal)
     return UINT64_C(1) << (signal - 1);
 }
 
-/* Returns one of the thread's pending signals in the set, or 0. */
+static bool blocks(const struct thread *thread, int signal)
+{
+    return (thread->blocked_signals & bit_of(signal)) != 0;
+}
+
+/* Removes and returns a signal of the set that is pending for this thread, or
+ * else for the process. Returns 0 if there is none. */
 static int take_pending(uint64_t set)
 {
-    int signal = __builtin_ffsll((long long)(current->pending_signals & set));
-    current->pending_signals &= signal != 0 ? ~bit_of(signal) : UINT64_MAX;
+    uint64_t *pending = (current->pending_signals & set) != 0
+                            ? &current->pending_signals
+                            : &shared_signals;
+    int signal = __builtin_ffsll((long long)(*pending & set));
+    *pending &= signal != 0 ? ~bit_of(signal) : UINT64_MAX;
     return signal;
 }
 
@@ -75,29 +85,49 @@ static siginfo_t info_of(int signal)
         .si_signo = signal, .si_code = SI_TKILL, .si_pid = machine.process};
 }
 
+/* Runs the handler with the mask that sigaction(2) describes. */
+static void deliver(siginfo_t *info, ucontext_t *context)
+{
+    const struct action *action = &actions[info->si_signo];
+    const uint64_t old_mask = current->blocked_signals;
+    bool defers = (action->flags & SA_NODEFER) == 0;
+    current->blocked_signals |=
+        action->mask | (defers ? bit_of(info->si_signo) : 0);
+    run_handler(info, context);
+    current->blocked_signals = old_mask;
+}
+
 void signals_raise(int signal)
 {
     siginfo_t info = info_of(signal);
-    if ((current->blocked_signals & bit_of(signal)) != 0) {
+    if (!machine.imitates_6 || blocks(current, signal)) {
         current->pending_signals |= bit_of(signal);
     } else if (!is_ignored(signal)) {
-        signals_deliver(&info, current->context);
+        run_handler(&info, current->context);
     }
 }
 
 void signals_deliver_due(void)
 {
-    const uint64_t old_mask = current->blocked_signals;
-    for (int signal; (signal = take_pending(~old_mask)) != 0;) {
+    for (int signal; (signal = take_pending(~current->blocked_signals)) != 0;) {
         siginfo_t info = info_of(signal);
-        bool defers = (actions[signal].flags & SA_NODEFER) == 0;
-        current->blocked_signals |=
-            actions[signal].mask | (defers ? bit_of(signal) : 0);
         if (!is_ignored(signal)) {
-            signals_deliver(&info, current->context);
+            deliver(&info, current->context);
         }
-        current->blocked_signals = old_mask;
     }
+}
+
+void signals_deliver_fault(siginfo_t *info, ucontext_t *context)
+{
+    if (machine.imitates_6) {
+        run_handler(info, context);
+        return;
+    }
+    if (blocks(current, info->si_signo)) {
+        actions[info->si_signo].handler.number = BY_DEFAULT;
+    }
+    deliver(info, context);
+    signals_deliver_due();
 }
 
 /* Returns the mask that a call sets while it waits, or NULL. */
@@ -142,8 +172,7 @@ SYSCALL(tgkill, int process, int thread, int signal)
     if (target == NULL || signal < 0 || signal >= N_SIGNALS) {
         return target == NULL ? -ESRCH : -EINVAL;
     }
-    if (signal == 0 || (is_ignored(signal) &&
-                        (target->blocked_signals & bit_of(signal)) == 0)) {
+    if (signal == 0 || (is_ignored(signal) && !blocks(target, signal))) {
         return 0;
     }
     /* Its handler would unwind no further than to the kit's frames. */
@@ -165,14 +194,50 @@ SYSCALL(tgkill, int process, int thread, int signal)
     return 0;
 }
 
+/* Returns the thread that gets a signal for the process, or NULL if all block
+ * it. Linux prefers the main thread. A signal without a handler ends all
+ * threads at once, so the sender takes it before it can go on. */
+static const struct thread *find_receiver(int signal)
+{
+    bool has_handler = actions[signal].handler.number > IGNORED;
+    const struct thread *thread = has_handler && !machine.imitates_6
+                                      ? threads_find(machine.process)
+                                      : current;
+    if (thread != NULL && !blocks(thread, signal)) {
+        return thread;
+    }
+    for (size_t i = 0; (thread = threads_at(i)) != NULL; i++) {
+        if (threads_is_of_program(thread) && !blocks(thread, signal)) {
+            break;
+        }
+    }
+    return thread;
+}
+
 SYSCALL(kill, int process, int signal)
 {
-    bool is_own = process == machine.process || process == 0;
-    if (is_own && signal > 0 && signal < N_SIGNALS &&
-        (current->blocked_signals & bit_of(signal)) != 0) {
-        kit_refuse("kill() with a signal that the calling thread blocks");
+    if (process != machine.process && process != 0) {
+        return -ESRCH;
     }
-    return is_own ? call_tgkill(process, current->id, signal) : -ESRCH;
+    if (signal <= 0 || signal >= N_SIGNALS) {
+        return signal == 0 ? 0 : -EINVAL;
+    }
+    const struct thread *receiver = find_receiver(signal);
+    if (receiver != NULL) {
+        return call_tgkill(process, receiver->id, signal);
+    }
+    shared_signals |= bit_of(signal);
+    threads_wake(WAITS_FOR_SIGNAL);
+    return 0;
+}
+
+static void discard_pending(int signal)
+{
+    struct thread *thread = NULL;
+    for (size_t i = 0; (thread = threads_at(i)) != NULL; i++) {
+        thread->pending_signals &= ~bit_of(signal);
+    }
+    shared_signals &= ~bit_of(signal);
 }
 
 SYSCALL(rt_sigaction, int signal, const struct action *wanted,
@@ -185,6 +250,10 @@ SYSCALL(rt_sigaction, int signal, const struct action *wanted,
     const struct action before = actions[signal];
     if (wanted != NULL) {
         actions[signal] = *wanted;
+        actions[signal].mask &= ~(bit_of(SIGKILL) | bit_of(SIGSTOP));
+    }
+    if (wanted != NULL && is_ignored(signal) && !machine.imitates_6) {
+        discard_pending(signal);
     }
     if (old != NULL) {
         *old = before;
@@ -219,7 +288,7 @@ SYSCALL(rt_sigprocmask, int how, const uint64_t *set, uint64_t *old)
 
 SYSCALL(rt_sigpending, uint64_t *set)
 {
-    *set = current->pending_signals;
+    *set = current->pending_signals | shared_signals;
     return 0;
 }
 
@@ -256,7 +325,7 @@ SYSCALL(rt_sigtimedwait, const uint64_t *set, siginfo_t *info,
         return -EINVAL;
     }
     uint64_t until_ns = clock_after_ns(timeout);
-    while ((current->pending_signals & *set) == 0 &&
+    while (((current->pending_signals | shared_signals) & *set) == 0 &&
            threads_wait(WAITS_FOR_SIGNAL, until_ns)) {
     }
     int signal = take_pending(*set);

@@ -6,12 +6,13 @@
 
 #include "tools/nodes/native/linux/syscalls.h"
 
-/* Raises a signal in the current thread, which may block or ignore it. */
+/* Makes a signal pending for the current thread, which may block or ignore it.
+ * Its handler runs when the thread's system call ends. */
 void signals_raise(int signal);
 
-/* Runs the program's handler for the signal in `info` at once, or ends the
- * program if it has none. `context` has the interrupted registers. */
-void signals_deliver(siginfo_t *info, ucontext_t *context);
+/* Runs the program's handler for the fault in `info`, or ends the program if it
+ * has none or blocks the signal. `context` has the interrupted registers. */
+void signals_deliver_fault(siginfo_t *info, ucontext_t *context);
 
 /* Runs the handlers of the current thread's due signals. */
 void signals_deliver_due(void);

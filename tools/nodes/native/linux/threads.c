@@ -35,6 +35,7 @@
 #define USER_CODE_SEGMENT 0x33
 
 struct thread *current;
+uint64_t shared_signals;
 uintptr_t kit_tls;
 
 static struct {
@@ -266,7 +267,7 @@ struct thread *threads_find(int id)
     return NULL;
 }
 
-const struct thread *threads_at(size_t index)
+struct thread *threads_at(size_t index)
 {
     return index < threads.count ? threads.all[index] : NULL;
 }
@@ -379,7 +380,7 @@ void threads_halt(void)
 {
     for (size_t i = 0; i < threads.count; i++) {
         struct thread *thread = threads.all[i];
-        if (thread->context != NULL || thread->tls != 0) {
+        if (threads_is_of_program(thread)) {
             thread->wait = IS_PAUSED;
             thread->until_ns = thread->call_ns = NEVER;
         }

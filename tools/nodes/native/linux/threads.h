@@ -60,6 +60,10 @@ struct thread {
 /* The thread that runs, or NULL in the scheduler. */
 extern struct thread *current;
 
+/* The signals that are pending for the process, because each thread blocked
+ * them when they were sent. */
+extern uint64_t shared_signals;
+
 /* The kit's own value of the register FS. */
 extern uintptr_t kit_tls;
 
@@ -75,10 +79,17 @@ static inline uintptr_t exchange_tls(uintptr_t tls)
     return before;
 }
 
+/* Returns whether the thread is the program's, and not one of the kit's. */
+static inline bool threads_is_of_program(const struct thread *thread)
+{
+    return thread->context != NULL || thread->tls != 0;
+}
+
 /* Returns the mask of the thread's due signals: pending, and not blocked. */
 static inline uint64_t threads_due_signals(const struct thread *thread)
 {
-    return thread->pending_signals & ~thread->blocked_signals;
+    uint64_t shared = threads_is_of_program(thread) ? shared_signals : 0;
+    return (thread->pending_signals | shared) & ~thread->blocked_signals;
 }
 
 void threads_begin(void); /* initializes the scheduler from the seed */
@@ -157,7 +168,7 @@ stack_t threads_signal_stack(void);
 struct thread *threads_find(int id);
 
 /* Returns the thread at this index from 0 on, or NULL after the last. */
-const struct thread *threads_at(size_t index);
+struct thread *threads_at(size_t index);
 size_t threads_count(void);
 
 /* Returns the id that the next thread gets. Ids count up by one. */

@@ -134,7 +134,7 @@ static void handle_signal(siginfo_t *info, ucontext_t *context, uintptr_t tls)
     if (info->si_signo == SIGSYS) {
         handle_syscall(info->si_syscall, context);
     } else if (info->si_code != SI_KERNEL || !emulate_rdtsc(registers)) {
-        signals_deliver(info, context);
+        signals_deliver_fault(info, context);
     }
     if (hooks.enter_program != NULL) {
         hooks.enter_program(context);
