@@ -37,6 +37,10 @@ programs run in an interpreter.
   /dev/urandom: works
   clock 0: 17000000* (glob)
 
+Nor does the status of a real file, whose copy has another inode and other times of access and change.
+
+  $ cp -p needs copy; prints './copy facts' | grep '^real' | diff <(grep '^real' first) -
+
 ## Go's runtime works, its vDSO has the simulated time, and what the machine lacks gets an error and a warning (all)
 
   $ command -v go >/dev/null || exit 80
@@ -83,6 +87,15 @@ Each round prints what its loop had stored when the other thread ran, and the ti
   round 2 has ended
   round 3 has ended
   a signal has ended a spin
+
+## A spin whose turn is too long hangs, as machine.md says (all)
+
+  $ ./needs pauses 1000; prints './needs pauses 100'
+  the spin has ended
+  the spin has ended
+  $ RAFTSIM_STEP_SECONDS=1 run './needs pauses 1000' | unwrap | pick -o 'has a thread .* without blocking'
+  has a thread that has run for 1 s (RAFTSIM_STEP_SECONDS) without blocking
+  [2]
 
 ## A long loop that counts in memory or in a vector register is not interrupted (all)
 

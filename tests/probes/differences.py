@@ -133,6 +133,16 @@ DIFFERENCES = [
                 "missing_signal_in_a_descriptor": "'EAGAIN'",
                 "missing_robust_mutex": "'EBUSY'",
                 "missing_frames_below_a_handler": "False"}),
+    Difference(NATIVE, MISS, "A second inotify watch of a path gets a new number, and "
+               "removing an unknown watch succeeds.",
+               {"missing_list_of_watches": "(False, 0)"}),
+    Difference(NATIVE, ACCUSATION, "A thread that spins without a system call hangs if a "
+               "turn of its loop has more than 1,024 instructions, or changes a count."),
+    Difference(NATIVE, ACCUSATION, "These values are the host's, so a run that depends "
+               "on them may not repeat: the content, mode and modification time of real "
+               "files, the program's path, `LD_LIBRARY_PATH`, the results of `cpuid`, "
+               "`rdpid`, `rdrand`, `rdseed` and `madvise`, and the address of a signal "
+               "handler's stack."),
     Difference(NATIVE, REFUSAL, "There is no priority inheritance or `FUTEX_WAKE_OP`, "
                "and a bad pointer gives `EFAULT` only at the start of a buffer.",
                {"missing_inheritance_of_priorities": REFUSED,

@@ -3,7 +3,7 @@
  * whether it is linked statically or not. With the argument "facts", it prints
  * values that would differ between two runs if they came from the real machine.
  * With "large", it makes a large file, or prints what that file has. With
- * "spin" and "count", it runs loops without system calls. */
+ * "spin", "pauses N" and "count", it runs loops without system calls. */
 #define _GNU_SOURCE
 #include <errno.h>
 #include <fcntl.h>
@@ -203,19 +203,39 @@ static void bind_without_name(void)
                  bind(socket(AF_UNIX, SOCK_DGRAM, 0), &none, sizeof(short)));
 }
 
+static void print_status(const char *name, int file)
+{
+    struct stat status = {0};
+    fstat(file, &status);
+    printf("%s: device %lu, inode %lu, owner %u, times %ld %ld %ld\n", name,
+           status.st_dev, status.st_ino, status.st_uid, status.st_atim.tv_nsec,
+           status.st_mtim.tv_nsec, status.st_ctim.tv_nsec);
+}
+
 static void print_facts(void)
 {
-    static const char *const paths[] = {
-        "/proc/uptime",    "/proc/stat",         "/proc/sys/kernel/random/uuid",
-        "/proc/self/stat", "/proc/net/tcp",      "/proc/self/maps",
-        "/dev/urandom",    "/dev/random",        "/proc/loadavg",
-        "/proc/meminfo",   "/sys/../proc/uptime"};
+    static const char *const paths[] = {"/proc/uptime",
+                                        "/proc/stat",
+                                        "/proc/sys/kernel/random/uuid",
+                                        "/proc/self/stat",
+                                        "/proc/net/tcp",
+                                        "/proc/self/maps",
+                                        "/dev/urandom",
+                                        "/dev/random",
+                                        "/proc/loadavg",
+                                        "/proc/meminfo",
+                                        "/sys/../proc/uptime",
+                                        "//proc/uptime",
+                                        "/usr/../proc/self/stat"};
     for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
         uint64_t start[4] = {0};
         print_result(paths[i],
                      read(open(paths[i], O_RDONLY), start, sizeof start));
         printf("%lx\n", start[0] ^ start[1] ^ start[2] ^ start[3]);
     }
+    print_status("memory", memfd_create("memory", 0));
+    print_status("synthetic", open("/etc/hosts", O_RDONLY));
+    print_status("real", open("/proc/self/exe", O_RDONLY));
     for (clockid_t clock = 0; clock <= CLOCK_TAI; clock++) {
         struct timespec now = {0};
         clock_gettime(clock, &now);
@@ -286,6 +306,25 @@ static void end_spins(void)
     puts("a signal has ended a spin");
 }
 
+static void *set_flag_later(void *unused)
+{
+    usleep(30000);
+    flag = 1;
+    return unused;
+}
+
+static void spin_with_pauses(long n_pauses)
+{
+    pthread_t other;
+    pthread_create(&other, NULL, set_flag_later, NULL);
+    while (flag == 0) {
+        for (long i = 0; i < n_pauses; i++) {
+            __builtin_ia32_pause();
+        }
+    }
+    puts("the spin has ended");
+}
+
 static void *take_turns(void *unused)
 {
     for (; flag == 0; sched_yield()) {
@@ -327,6 +366,8 @@ int main(int argc, char **argv)
         keep_large_file();
     } else if (argc > 1 && strcmp(argv[1], "spin") == 0) {
         end_spins();
+    } else if (argc > 2 && strcmp(argv[1], "pauses") == 0) {
+        spin_with_pauses(strtol(argv[2], NULL, 10));
     } else if (argc > 1 && strcmp(argv[1], "count") == 0) {
         count_beside_a_thread();
     } else if (argc > 1) {

@@ -34,7 +34,7 @@ FALLOC_FL_ZERO_RANGE = 16
 SYS_FUTEX = 202
 SYS_IO_SETUP, SYS_IO_GETEVENTS = 206, 208
 SA_RESTART = 0x10000000
-MAP_FIXED_NOREPLACE = 0x100000
+MAP_32BIT, MAP_FIXED_NOREPLACE = 0x40, 0x100000
 IN_MODIFY = 2
 FUTEX_WAIT, FUTEX_WAKE = 0, 1
 FUTEX_CMP_REQUEUE, FUTEX_WAKE_OP, FUTEX_UNLOCK_PI = 4, 5, 7
@@ -608,6 +608,41 @@ def timer_signal_is_turned_off() -> object:
             call("getitimer", 9, ctypes.create_string_buffer(32)))
 
 
+# --- files in memory, and addresses -----------------------------------------------------
+
+
+@probe
+def memory_file_has_the_time_of_its_machine() -> object:
+    first, second = (os.fstat(os.memfd_create("status")) for _ in range(2))
+    return (abs(first.st_mtime - time.time()) < HOUR_S, first.st_uid == os.getuid(),
+            first.st_nlink, first.st_ino == second.st_ino)
+
+
+@probe
+def memory_file_is_sealed() -> object:
+    plain, file = os.memfd_create("plain"), os.memfd_create("a", os.MFD_ALLOW_SEALING)
+    os.write(file, b"ab")
+    return (call("fcntl", plain, fcntl.F_ADD_SEALS, fcntl.F_SEAL_SHRINK),
+            call("fcntl", file, fcntl.F_ADD_SEALS, fcntl.F_SEAL_SHRINK),
+            call("fcntl", file, fcntl.F_GET_SEALS), attempt(os.ftruncate, file, 1))
+
+
+@probe
+def memory_is_mapped_at_low_addresses() -> object:
+    maps = [mmap.mmap(-1, PAGE, mmap.MAP_PRIVATE | MAP_32BIT) for _ in range(2)]
+    return [ctypes.addressof(ctypes.c_char.from_buffer(low)) < 2**31 for low in maps]
+
+
+@probe
+def memory_addresses_are_used_again() -> object:
+    """It maps 256 TiB in all, and a map that stays must keep its data."""
+    kept = mmap.mmap(-1, PAGE)
+    kept[0] = 7
+    for _ in range(512):
+        mmap.mmap(-1, 2**39, mmap.MAP_PRIVATE, prot=0).close()
+    return kept[0]
+
+
 # --- wrong arguments --------------------------------------------------------------------
 
 
@@ -952,6 +987,13 @@ def missing_events_of_inotify() -> object:
     call("inotify_add_watch", watcher, b"changed", IN_MODIFY)
     os.write(file, b"a")
     return call("read", watcher, ctypes.create_string_buffer(256), 256)
+
+
+@probe
+def missing_list_of_watches() -> object:
+    watcher = call("inotify_init1", 0)
+    first, second = (call("inotify_add_watch", watcher, b".", IN_MODIFY) for _ in "12")
+    return first == second, call("inotify_rm_watch", watcher, 999)
 
 
 @probe

@@ -10,6 +10,7 @@
 #include <sys/uio.h>
 
 #include "sim/base/memory.h"
+#include "tools/nodes/native/linux/files.h"
 #include "tools/nodes/native/linux/foresight.h"
 #include "tools/nodes/native/linux/kernel.h"
 #include "tools/nodes/native/linux/process.h"
@@ -304,6 +305,10 @@ SYSCALL(fcntl, int descriptor, int command, size_t argument)
     struct description *description = descriptors_get(descriptor);
     if (description == NULL) {
         return -EBADF;
+    }
+    if ((command == F_ADD_SEALS || command == F_GET_SEALS) &&
+        description->type == &real_type && !machine.imitates_6) {
+        return result_of(fcntl(description->number, command, value));
     }
     switch (command) {
     case F_DUPFD:

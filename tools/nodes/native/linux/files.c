@@ -160,11 +160,24 @@ long files_inode(const struct description *file)
     return *inode;
 }
 
+static long stat_real(const struct file *file, struct stat *status)
+{
+    long error = result_of(fstat(file->base.number, status));
+    if (error == 0 && !machine.imitates_6) {
+        if (file->made_ns != 0) {
+            status->st_mtim = clock_span_of(file->made_ns);
+        }
+        paths_hide_host(status);
+    }
+    return error;
+}
+
 long files_fstat(int descriptor, struct stat *status)
 {
     const struct description *file = descriptors_get(descriptor);
     if (file == NULL || file->type == &real_type) {
-        return file == NULL ? -EBADF : result_of(fstat(file->number, status));
+        return file == NULL ? -EBADF
+                            : stat_real((const struct file *)file, status);
     }
     if (file->number >= 0) {
         return files_stat(file->number, "", status);

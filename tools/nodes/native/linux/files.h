@@ -14,8 +14,9 @@
 
 struct file { /* an open file or folder, of either type below */
     struct description base;
-    char *path; /* Absolute path by which it was opened. */
-    long inode; /* 0 until files_inode() has cached it. */
+    char *path;       /* Absolute path by which it was opened. */
+    long inode;       /* 0 until files_inode() has cached it. */
+    uint64_t made_ns; /* Only for a file in memory: the time of day, or 0. */
     bool was_opened_to_append;
 
     struct sim_text entries; /* A folder's entries, for getdents64(). */
@@ -41,6 +42,15 @@ long files_statfs(struct statfs *status);
 /* Maps an absolute path of the program to the host's path, to be freed. Returns
  * NULL if the real file is hidden from the program. */
 char *paths_real(const char *path);
+
+/* Replaces all in the status of a real or synthetic file that depends on the
+ * host. Its mode, size and time of modification stay, because runtimes compare
+ * them with their caches. */
+void paths_hide_host(struct stat *status);
+
+/* Returns whether the host's `path` leads into /proc or /sys by a detour, as
+ * the link /etc/mtab does. */
+bool paths_leads_to_host(const char *path);
 
 /* Appends a synthetic file's content. Returns false for any other path. */
 bool synthetic_file_text(const char *path, struct sim_text *text);

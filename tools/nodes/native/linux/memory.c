@@ -15,8 +15,11 @@
 #include "tools/nodes/native/linux/kernel.h"
 
 /* The program may choose addresses below this one. The kit takes its from here
- * on, and never takes one again. */
+ * on, and takes one again only when they have run out. */
 #define FIRST_ADDRESS ((uintptr_t)1 << 40)
+
+/* Linux serves MAP_32BIT from this address up to twice as much. */
+#define FIRST_LOW_ADDRESS ((uintptr_t)1 << 30)
 
 /* The machine has less memory than this, so an allocation of it fails. */
 #define TOO_MANY_BYTES ((size_t)1 << 40)
@@ -44,8 +47,12 @@ struct map {
     bool may_write; /* It was mapped with O_RDWR. */
 };
 
+struct range {
+    uintptr_t from, end;
+};
+
 static struct {
-    uintptr_t next;
+    struct range unused;      /* The addresses that the kit takes next. */
     uintptr_t heap, heap_end; /* of brk() */
     struct copy *copies;
     size_t n_copies, copies_capacity;
@@ -53,20 +60,66 @@ static struct {
     size_t n_maps, maps_capacity;
     bool has_stored; /* This write-back has written a page. */
     bool has_shared; /* The program has made a shared map of any kind. */
-} memory = {.next = FIRST_ADDRESS};
+} memory = {.unused = {FIRST_ADDRESS, PROGRAM_END}};
 
 static size_t in_pages(size_t size)
 {
     return (size + PAGE_BYTES - 1) & ~(PAGE_BYTES - 1);
 }
 
+/* A line of the real /proc/self/maps. */
+struct mapping {
+    uintptr_t from, end;
+    bool is_writable, is_shared;
+};
+
+/* Reads the program's next mapping. Returns false after its last one. */
+static bool read_mapping(FILE *maps, struct mapping *mapping)
+{
+    char line[64];
+    char *rest = NULL;
+    if (fscanf(maps, " %63[^\n]%*[^\n]", line) != 1) {
+        return false;
+    }
+    mapping->from = strtoul(line, &rest, 16);
+    mapping->end = strtoul(rest + 1, &rest, 16);
+    mapping->is_writable = rest[2] == 'w';
+    mapping->is_shared = rest[4] == 's';
+    return mapping->from < PROGRAM_END;
+}
+
+/* Returns the largest part of the range in which nothing is mapped. */
+static struct range find_largest_gap(uintptr_t from, uintptr_t end)
+{
+    struct range largest = {0, 0};
+    FILE *maps = fopen("/proc/self/maps", "re");
+    assert(maps != NULL);
+    for (struct mapping next; from < end; from = sim_max(from, next.end)) {
+        if (!read_mapping(maps, &next)) {
+            next.from = next.end = end;
+        }
+        uintptr_t gap_end = sim_min(next.from, end);
+        if (gap_end > from + (largest.end - largest.from)) {
+            largest = (struct range){from, gap_end};
+        }
+    }
+    fclose(maps);
+    return largest;
+}
+
 uintptr_t memory_reserve(size_t size)
 {
-    uintptr_t address = memory.next;
-    if (size >= PROGRAM_END - address) {
+    struct range *unused = &memory.unused;
+    if (size >= unused->end - unused->from) {
+        /* The heap's addresses are taken, although most are not mapped. */
+        *unused = find_largest_gap(
+            sim_max(FIRST_ADDRESS, memory.heap + HEAP_BYTES), PROGRAM_END);
+    }
+    if (size >= unused->end - unused->from) {
         kit_refuse("a program that maps more than 41 TiB, as with a sanitizer");
     }
-    memory.next += in_pages(size);
+    uintptr_t address = unused->from;
+    unused->from += in_pages(size);
     return address;
 }
 
@@ -89,12 +142,9 @@ uint64_t memory_hash(void)
     struct sim_hash hash = {0};
     FILE *maps = fopen("/proc/self/maps", "re");
     assert(maps != NULL);
-    for (char line[64]; fscanf(maps, " %63[^\n]%*[^\n]", line) == 1;) {
-        char *rest = NULL;
-        uintptr_t from = strtoul(line, &rest, 16);
-        uintptr_t end = strtoul(rest + 1, &rest, 16);
-        if (from < PROGRAM_END && rest[2] == 'w') {
-            hash_range(&hash, from, end);
+    for (struct mapping at; read_mapping(maps, &at);) {
+        if (at.is_writable) {
+            hash_range(&hash, at.from, at.end);
         }
     }
     fclose(maps);
@@ -125,12 +175,9 @@ bool memory_unshare(void)
         return !memory.has_shared;
     }
     bool is_good = true;
-    for (char line[64]; fscanf(maps, " %63[^\n]%*[^\n]", line) == 1;) {
-        char *rest = NULL;
-        uintptr_t from = strtoul(line, &rest, 16);
-        uintptr_t end = strtoul(rest + 1, &rest, 16);
-        if (from < PROGRAM_END && rest[2] == 'w' && rest[4] == 's') {
-            is_good = is_good && unshare_range(pointer_to(from), end - from);
+    for (struct mapping at; is_good && read_mapping(maps, &at);) {
+        if (at.is_writable && at.is_shared) {
+            is_good = unshare_range(pointer_to(at.from), at.end - at.from);
         }
     }
     fclose(maps);
@@ -354,6 +401,14 @@ static long map_real(const struct map_request *request, int real)
     }
     if (address >= 0) {
         return address;
+    }
+
+    if ((request->flags & MAP_32BIT) != 0 && !machine.imitates_6) {
+        struct range gap =
+            find_largest_gap(FIRST_LOW_ADDRESS, 2 * FIRST_LOW_ADDRESS);
+        return size <= gap.end - gap.from
+                   ? map_there(request, real, gap.from, MAP_FIXED_NOREPLACE)
+                   : -ENOMEM;
     }
 
     /* A fixed map of the program may lie among the addresses to come. */

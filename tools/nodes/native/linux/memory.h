@@ -8,7 +8,7 @@
 
 #include "tools/nodes/native/linux/descriptors.h"
 
-/* Returns the start of `size` bytes of address space that were never used. */
+/* Returns the start of `size` bytes of address space that are not in use. */
 uintptr_t memory_reserve(size_t size);
 
 /* Returns a hash of all that the program can have stored in its memory. */

@@ -83,7 +83,8 @@ static bool stat_real(const struct resolved *resolved, struct stat *status)
 {
     char *real = paths_real(resolved->absolute);
     bool is_there = real != NULL && stat(real, status) == 0 &&
-                    (S_ISREG(status->st_mode) || S_ISDIR(status->st_mode));
+                    (S_ISREG(status->st_mode) || S_ISDIR(status->st_mode)) &&
+                    (machine.imitates_6 || !paths_leads_to_host(real));
     free(real);
     /* Other processes change a real folder. */
     if (is_there && S_ISDIR(status->st_mode)) {
@@ -93,6 +94,9 @@ static bool stat_real(const struct resolved *resolved, struct stat *status)
                                 .st_nlink = 1,
                                 .st_size = PAGE_BYTES,
                                 .st_blksize = PAGE_BYTES};
+    }
+    if (is_there && !machine.imitates_6) {
+        paths_hide_host(status);
     }
     if (is_there && S_ISREG(status->st_mode) &&
         !was_seen_real(resolved->absolute)) {
@@ -168,6 +172,7 @@ static long open_host_or_synthetic(const struct resolved *resolved, int flags)
 {
     struct stat status;
     int real = synthetic_memfd(resolved);
+    uint64_t made_ns = real >= 0 ? machine.now_ns + machine.day_ns : 0;
     if (real < 0 && !stat_real(resolved, &status)) {
         return -ENOENT;
     }
@@ -188,6 +193,7 @@ static long open_host_or_synthetic(const struct resolved *resolved, int flags)
     }
     struct description *file = new_description(&real_type, resolved, flags);
     file->number = real;
+    ((struct file *)file)->made_ns = made_ns;
     return descriptors_add(file, flags);
 }
 
@@ -256,13 +262,14 @@ SYSCALL(openat, int folder, const char *path, int flags)
 /* It is not on the simulated disk, so no fault strikes it. */
 SYSCALL(memfd_create, const char *name, unsigned flags)
 {
-    int real = memfd_create(name, MFD_CLOEXEC);
+    int real = memfd_create(name, MFD_CLOEXEC | (flags & MFD_ALLOW_SEALING));
     if (real < 0) {
         return -errno;
     }
     struct description *file =
         description_new(&real_type, sizeof(struct file), O_RDWR);
     file->number = real;
+    ((struct file *)file)->made_ns = machine.now_ns + machine.day_ns;
     return descriptors_add(file, (flags & MFD_CLOEXEC) != 0 ? O_CLOEXEC : 0);
 }
 

@@ -1,6 +1,7 @@
 /* Decides which real files (the host's own) the program under test sees, and
  * makes up synthetic ones that describe the machine, as in /proc and /sys. */
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
@@ -12,6 +13,18 @@
 
 #define PROCESSOR_LIST "0-1\n" /* the simulated CPUs, as /sys lists them */
 _Static_assert(PROCESSORS == 2, "the texts name two processors");
+
+#define REAL_DEVICE 2 /* the st_dev of all real and synthetic files */
+
+/* The host's files whose status the program has seen. The inode number that it
+ * gets is the position in this list. */
+static struct {
+    struct identity {
+        dev_t device;
+        ino_t inode;
+    } * items;
+    size_t count, capacity;
+} known;
 
 static const char *const paths_and_texts[][2] = {
     {"/etc/nsswitch.conf", "hosts: files\npasswd: files\ngroup: files\n"},
@@ -68,6 +81,44 @@ bool path_is_below(const char *path, const char *folder)
     size_t size = strlen(folder);
     return strncmp(path, folder, size) == 0 &&
            (path[size] == '\0' || path[size] == '/');
+}
+
+static ino_t inode_of(const struct stat *status)
+{
+    for (size_t i = 0; i < known.count; i++) {
+        if (known.items[i].device == status->st_dev &&
+            known.items[i].inode == status->st_ino) {
+            return i + 1;
+        }
+    }
+    SIM_PUSH(known.items, known.count, known.capacity,
+             (struct identity){status->st_dev, status->st_ino});
+    return known.count;
+}
+
+void paths_hide_host(struct stat *status)
+{
+    *status = (struct stat){.st_dev = REAL_DEVICE,
+                            .st_ino = inode_of(status),
+                            .st_mode = status->st_mode,
+                            .st_nlink = sim_min(status->st_nlink, 1),
+                            .st_uid = PROCESS_USER,
+                            .st_gid = PROCESS_USER,
+                            .st_size = status->st_size,
+                            .st_blksize = PAGE_BYTES,
+                            .st_blocks = (status->st_size + 511) / 512,
+                            .st_atim = status->st_mtim,
+                            .st_mtim = status->st_mtim,
+                            .st_ctim = status->st_mtim};
+}
+
+bool paths_leads_to_host(const char *path)
+{
+    char *target = realpath(path, NULL);
+    bool does = target != NULL && (path_is_below(target, "/proc") ||
+                                   path_is_below(target, "/sys"));
+    free(target);
+    return does;
 }
 
 char *paths_real(const char *path)
