@@ -452,7 +452,8 @@ static const struct sim_key top_keys[] = {
      .text = "Required: the command that starts a node, also after a crash. No "
              "shell runs it; it is split at spaces outside of quotes. Paths "
              "are relative to the folder of the JSON file, and a program "
-             "without a `/` is looked for on the `PATH`."},
+             "without a `/` is looked for on the `PATH`. It may be a wrapper "
+             "that ends in `exec`."},
     {"upgrade", &string, OF_FILE(upgrade),
      .text = "The command of a new version. A node runs it once a scenario's "
              "action `upgrade` has stopped that node, also after later "
@@ -472,9 +473,11 @@ static const struct sim_key top_keys[] = {
      .text = "The sizes of cluster that the server supports, as `[least, "
              "most]`, up to 9 (default: 3 or more)."},
     {"environment", &pairs, OF_FILE(environment),
-     .text = "An object with environment variables. From your own environment, "
-             "the program gets only `LD_LIBRARY_PATH`. `RAFTSIM_NODE` is the "
-             "node's number, and `GOGC` is 400 unless you set it."},
+     .text =
+         "An object with environment variables. From your own environment, "
+         "the program gets only `LD_LIBRARY_PATH`. `RAFTSIM_NODE` is the "
+         "node's number. Unless you set them, `GOGC` is 400, and `PATH` is a "
+         "simulated folder with the programs of your own `PATH`."},
     {"files", &pairs, OF_FILE(files),
      .text = "An object with the path and the text of each file, such as a "
              "configuration. These files are on each node's disk before its "

@@ -229,9 +229,9 @@ It is not said to lack them, also when its report is read back.
   $ starts ./arm; error | sed 's, /.*/, ,'
   the native kit cannot simulate arm, which is for another processor than x86-64
   $ echo 'exec ./server' >script; starts ./script; error | sed 's,^/.*/,,'
-  script is not a program in machine code. For a script, begin the command with its interpreter, and not with a shell.
+  script is not a program in machine code. For a script, add a first line with #!, or begin the command with its interpreter.
   $ trick child; error
-  the native kit cannot simulate child processes. Start the server itself, in the foreground
+  the native kit cannot simulate child processes, and tricks starts one. It runs as a node, with the command: ./tricks child. A script can run another program only by exec. Start the server itself, in the foreground, and turn off any feature that forks
   $ trick unknown_call; error
   the native kit cannot simulate the system call sysfs (139)
   $ trick alarm; error

@@ -31,6 +31,14 @@ programs run in an interpreter.
   $ compare static
   $ repeats './static facts'
 
+## execve() keeps and resets what it does on Linux
+
+  $ ./needs execute >linux; prints './needs execute' | diff linux -; tail -n 4 linux
+  renamed has the same id: 1, and is the main thread: 1
+  mask kept: 1, handler reset: 1, memory new: 1
+  close: Bad file descriptor
+  write: Broken pipe
+
 ## No clock, and no file of /proc or /dev, tells of the real machine
 
   $ repeats './needs facts'; pick '^/dev/urandom|^clock 0' <first

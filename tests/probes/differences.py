@@ -157,6 +157,8 @@ DIFFERENCES = [
                "Limits, priorities, affinities and `mlock` have no effect. In Rust, "
                "taking a free lock never switches threads."),
     Difference(ALL, REFUSAL, "There are no child processes or named Unix sockets."),
+    Difference(NATIVE, REFUSAL, "`execve` loads only real files, and there is no "
+               "`execveat`."),
     Difference(ALL, MISS, "Computing takes no time. Races are not found within a "
                "statement or a library, or in native code between locks and system "
                "calls."),

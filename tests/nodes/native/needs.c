@@ -3,7 +3,8 @@
  * whether it is linked statically or not. With the argument "facts", it prints
  * values that would differ between two runs if they came from the real machine.
  * With "large", it makes a large file, or prints what that file has. With
- * "spin", "pauses N" and "count", it runs loops without system calls. */
+ * "spin", "pauses N" and "count", it runs loops without system calls. With
+ * "execute", it replaces itself by execve(). */
 #define _GNU_SOURCE
 #include <errno.h>
 #include <fcntl.h>
@@ -358,6 +359,68 @@ static void count_beside_a_thread(void)
            after - between);
 }
 
+/* The descriptors of the pipe that is open across execve(). */
+enum { CLOSED_END = 20, KEPT_END };
+
+static void *read_pipe(void *unused)
+{
+    char byte = 0;
+    print_result("read", read(CLOSED_END, &byte, 1));
+    return unused;
+}
+
+static void *execute_self(void *unused)
+{
+    char id[32];
+    snprintf(id, sizeof id, "ID=%d", getpid());
+    char *variables[] = {id, getenv("RAFTSIM_NODE") ? "RAFTSIM_NODE=1" : NULL,
+                         NULL};
+    usleep(1000);
+    execve("/proc/self/exe", (char *[]){"renamed", "executed", NULL},
+           variables);
+    return unused;
+}
+
+/* A thread calls execve() while the main thread reads, and another one spins.
+ */
+static void execute(void)
+{
+    char *none[] = {"none", NULL};
+    pthread_t other;
+    sigset_t set;
+    int ends[2];
+    print_result("a missing file", execv("/missing", none));
+    print_result("a folder", execv("/usr", none));
+    print_result("a text", execv("/usr/include/stdio.h", none));
+
+    print_result("pipe", pipe2(ends, O_CLOEXEC));
+    dup3(ends[0], CLOSED_END, O_CLOEXEC);
+    dup2(ends[1], KEPT_END);
+    signal(SIGPIPE, SIG_IGN);
+    signal(SIGUSR1, set_flag);
+    sigemptyset(&set);
+    sigaddset(&set, SIGHUP);
+    sigprocmask(SIG_BLOCK, &set, NULL);
+    pthread_create(&other, NULL, spin, NULL);
+    pthread_create(&other, NULL, execute_self, NULL);
+    read_pipe(NULL);
+}
+
+static void print_what_execve_kept(const char *name)
+{
+    sigset_t set;
+    const char *id = getenv("ID");
+    sigprocmask(SIG_BLOCK, NULL, &set);
+    printf("%s has the same id: %d, and is the main thread: %d\n", name,
+           id != NULL && strtol(id, NULL, 10) == getpid(),
+           syscall(SYS_gettid) == getpid());
+    printf("mask kept: %d, handler reset: %d, memory new: %d\n",
+           sigismember(&set, SIGHUP), signal(SIGUSR1, SIG_DFL) == SIG_DFL,
+           phase == 0);
+    print_result("close", close(CLOSED_END));
+    print_result("write", write(KEPT_END, "a", 1));
+}
+
 int main(int argc, char **argv)
 {
     const struct sockaddr_in own = {.sin_family = AF_INET};
@@ -370,6 +433,10 @@ int main(int argc, char **argv)
         spin_with_pauses(strtol(argv[2], NULL, 10));
     } else if (argc > 1 && strcmp(argv[1], "count") == 0) {
         count_beside_a_thread();
+    } else if (argc > 1 && strcmp(argv[1], "execute") == 0) {
+        execute();
+    } else if (argc > 1 && strcmp(argv[1], "executed") == 0) {
+        print_what_execve_kept(argv[0]);
     } else if (argc > 1) {
         print_facts();
     } else {

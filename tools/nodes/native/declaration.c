@@ -67,6 +67,18 @@ static void add_file(struct server_files *files, char *path)
     files->paths[files->count++] = path;
 }
 
+/* Adds the program that env(1) starts, if it finds that on the PATH. */
+static void add_program_of_env(struct server_files *files, char **words)
+{
+    while (*words != NULL && strchr(*words, '=') != NULL) {
+        words++;
+    }
+    char *program = *words != NULL ? loader_search(*words, false) : NULL;
+    if (program != NULL) {
+        add_file(files, program);
+    }
+}
+
 /* Adds a command's executable and files; returns the executable's name. */
 static const char *add_command(struct server_files *files, const char *command)
 {
@@ -76,6 +88,9 @@ static const char *add_command(struct server_files *files, const char *command)
     add_file(files, program);
     for (char **word = arguments + 1; *word != NULL; word++) {
         add_file(files, *word);
+    }
+    if (strcmp(basename(arguments[0]), "env") == 0) {
+        add_program_of_env(files, arguments + 1);
     }
     return basename(arguments[0]);
 }

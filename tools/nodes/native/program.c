@@ -23,6 +23,7 @@
 #include "tools/nodes/native/glue/glue.h"
 #include "tools/nodes/native/linux/addresses.h"
 #include "tools/nodes/native/linux/descriptors.h"
+#include "tools/nodes/native/linux/files.h"
 #include "tools/nodes/native/linux/inside.h"
 #include "tools/nodes/native/linux/kernel.h"
 #include "tools/nodes/native/linux/kit.h"
@@ -90,6 +91,9 @@ static char **environment(void)
                   : sim_format("RAFTSIM_PROGRAM=%u",
                                (machine.node - 1) / machine.nodes);
     *next++ = sim_strdup("HOME=/cwd");
+    if (configured_variable("PATH") == NULL && !machine.imitates_6) {
+        *next++ = sim_strdup("PATH=" PATH_FOLDER);
+    }
     /* A short incarnation has a small heap, which Go would collect again and
      * again. */
     if (configured_variable("GOGC") == NULL) {
@@ -105,7 +109,7 @@ static _Noreturn void run_command(const char *command)
 {
     char **arguments = template_arguments(command, incarnation.node);
     char *path = loader_find(arguments[0], settings.package);
-    loader_run(path, arguments, environment());
+    loader_run(path, arguments[0], arguments, environment());
 }
 
 static void run_setup(void *argument)
@@ -189,6 +193,23 @@ static void handle_exit(int status)
     _exit(status);
 }
 
+static void refuse_child(void)
+{
+    struct sim_text command = {0};
+    for (char *const *word = machine.arguments; *word != NULL; word++) {
+        sim_text_add(&command, "%s%s", command.size > 0 ? " " : "", *word);
+    }
+    bool is_client = programs_own() != NULL;
+    kit_refuse("child processes, and %s starts one. It runs as %s, with the "
+               "command: %.200s. A script can run another program only by "
+               "exec. %s",
+               basename(machine.program_path),
+               is_client ? "a client program" : "a node", command.bytes,
+               is_client ? "Make each command an item of \"programs\""
+                         : "Start the server itself, in the foreground, and "
+                           "turn off any feature that forks");
+}
+
 static void note_io(const char *what, uint32_t to, const char *path)
 {
     if (to != 0) {
@@ -230,9 +251,13 @@ void program_add_addresses(uint32_t node)
 
 void program_start(char *saved_disks)
 {
-    hooks = (struct hooks){
-        handle_exit,     crash_by_signal,  glue_connect,         note_io,
-        stacks_describe, crash_dump_stack, .enter_program = NULL};
+    hooks = (struct hooks){.exit = handle_exit,
+                           .kill = crash_by_signal,
+                           .refuse_child = refuse_child,
+                           .connect = glue_connect,
+                           .note_io = note_io,
+                           .describe_stack = stacks_describe,
+                           .dump_stack = crash_dump_stack};
     for (uint32_t node = 1; node <= machine.nodes; node++) {
         program_add_addresses(node);
         /* On a shared host, only its port leads a client program to a node. */

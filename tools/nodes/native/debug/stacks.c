@@ -22,7 +22,7 @@ static struct {
     struct loaded_file objects[MAX_OBJECTS + 1];
     int memory;   /* A read of this file fails where a pointer would fault. */
     pid_t reader; /* The process that it is of, because a fork needs its own. */
-    bool has_objects;
+    const char *program; /* The program that `objects` are of, or NULL. */
 } stacks;
 
 /* --- the program's files -------------------------------------------------- */
@@ -43,11 +43,12 @@ static bool peek(uintptr_t address, void *data, size_t size)
 
 const struct loaded_file *stacks_objects(void)
 {
-    FILE *maps = stacks.has_objects ? NULL : fopen("/proc/self/maps", "re");
+    bool is_known = stacks.program == machine.program_path;
+    FILE *maps = is_known ? NULL : fopen("/proc/self/maps", "re");
     if (maps == NULL) {
         return stacks.objects;
     }
-    stacks.has_objects = true;
+    stacks.program = machine.program_path;
     open_memory();
     struct loaded_file *next = stacks.objects;
     char *line = NULL;
@@ -70,6 +71,7 @@ const struct loaded_file *stacks_objects(void)
                                            header.e_type == ET_DYN ? from : 0};
         }
     }
+    next->path = NULL;
     free(line);
     fclose(maps);
     return stacks.objects;
@@ -111,8 +113,8 @@ struct call_stack stacks_of(const struct thread *thread)
         REG_RBP, REG_RSP, REG_R8,  REG_R9,  REG_R10, REG_R11,
         REG_R12, REG_R13, REG_R14, REG_R15, REG_RIP};
     static uint64_t values[COUNT];
-    static struct unwinder unwinder = {
-        .read = peek, .registers = values, .n_registers = COUNT};
+    static struct unwinder unwinder;
+    static const char *unwound_program;
     struct call_stack stack = {.count = 0};
     const ucontext_t *context =
         thread->n_handlers > 0 ? thread->signalled : thread->context;
@@ -131,6 +133,11 @@ struct call_stack stacks_of(const struct thread *thread)
         values[ADDRESS]--;
     }
 
+    if (unwound_program != machine.program_path) { /* as after execve() */
+        unwound_program = machine.program_path;
+        unwinder = (struct unwinder){
+            .read = peek, .registers = values, .n_registers = COUNT};
+    }
     unwinder.files = stacks_objects();
     stack.count = symbols_unwind(&unwinder, stack.addresses, STACK_MAX_CALLS);
     if (stack.count == 0) {

@@ -29,7 +29,8 @@ struct locations {
     size_t count;
 };
 
-/* Returns the server's executable and libraries, as of the first call. */
+/* Returns the server's executable and libraries, as of the first call since
+ * it was loaded. */
 const struct loaded_file *stacks_objects(void);
 
 /* Returns whether one of those that are the user's was built with -g. */

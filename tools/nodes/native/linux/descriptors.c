@@ -254,6 +254,15 @@ long descriptors_close(int descriptor)
     return 0;
 }
 
+void descriptors_close_on_exec(void)
+{
+    for (int i = 0; i < PROCESS_MAX_DESCRIPTORS; i++) {
+        if (table.closes_on_exec[i]) {
+            descriptors_close(i);
+        }
+    }
+}
+
 /* --- calls ---------------------------------------------------------------- */
 
 SYSCALL(close, int descriptor)

@@ -81,6 +81,9 @@ struct description *descriptors_get(int descriptor);
 
 long descriptors_close(int descriptor);
 
+/* Closes each descriptor that has FD_CLOEXEC. */
+void descriptors_close_on_exec(void);
+
 /* Stores the poll() events that the kernel reports for its `number`. */
 void descriptors_take_events(int number, unsigned events);
 

@@ -12,6 +12,10 @@
 
 #define FIRST_FOLDER "/cwd" /* the working folder at the start */
 
+/* The program's PATH, which is the same on each host. Each name in this folder
+ * stands for the program that loader_search() finds. */
+#define PATH_FOLDER "/raftsim/bin"
+
 struct file { /* an open file or folder, of either type below */
     struct description base;
     char *path;       /* Absolute path by which it was opened. */
@@ -38,6 +42,10 @@ long files_stat(int number, const char *path, struct stat *status);
 long files_truncate(struct description *file, long size);
 long files_fstat(int descriptor, struct stat *status);
 long files_statfs(struct statfs *status);
+
+/* Finds the executable file at the program's `path`, and sets `*real` to the
+ * host's path of it, to be freed. Returns 0, or -errno as execve() does. */
+long paths_find_executable(const char *path, char **real);
 
 /* Maps an absolute path of the program to the host's path, to be freed. Returns
  * NULL if the real file is hidden from the program. */

@@ -43,6 +43,7 @@ struct linux_machine {
     struct sim_prng random;     /* Source of the program's random bytes. */
     struct sim_prng schedule;   /* Source of the scheduler's choices. */
     const char *program_path;   /* The executable, on the host. */
+    char *const *arguments;     /* Its command, which ends with NULL. */
     const char *inside_path;    /* The preloaded library that reports locks. */
 };
 
@@ -56,6 +57,9 @@ struct hooks {
     void (*exit)(int status); /* The program exits. Does not return. */
     /* A signal kills it at the code address `fault` (or 0). Never returns. */
     void (*kill)(int signal, uintptr_t fault);
+
+    /* The program starts a child process. Does not return. */
+    void (*refuse_child)(void);
 
     /* A TCP socket connects to this port of the loopback address. Returns true
      * if the kit itself serves the port, and has taken over the socket. */

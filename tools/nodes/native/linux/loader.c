@@ -10,12 +10,19 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "tools/nodes/native/linux/files.h"
 #include "tools/nodes/native/linux/memory.h"
 #include "tools/nodes/native/linux/process.h"
 #include "tools/nodes/native/linux/threads.h"
 
 #define MAX_SEGMENTS 32u
+
+/* Linux reads this much of a script's first line, and lets this number of
+ * scripts be each other's interpreters. */
+#define SCRIPT_LINE_BYTES 256
+#define MAX_SCRIPTS 5u
 
 /* The arguments and variables get this much, whatever their size, so that no
  * address depends on them. */
@@ -57,9 +64,10 @@ static void read_image(const char *path, struct image *image)
         kit_fail("%s: %s", path, strerror(errno));
     }
     if (memcmp(header->e_ident, ELFMAG, SELFMAG) != 0) {
-        kit_fail("%s is not a program in machine code. For a script, begin the "
-                 "command with its interpreter, and not with a shell.",
-                 path);
+        kit_fail(
+            "%s is not a program in machine code. For a script, add a first "
+            "line with #!, or begin the command with its interpreter.",
+            path);
     }
     if (header->e_ident[EI_CLASS] != ELFCLASS64 ||
         header->e_machine != EM_X86_64) {
@@ -82,7 +90,30 @@ static void read_image(const char *path, struct image *image)
     }
 }
 
-static char *search(const char *name, const char *package)
+/* Returns the file's first line, which the next call overwrites. */
+static char *read_first_line(const char *path)
+{
+    static char line[SCRIPT_LINE_BYTES];
+    int file = open(path, O_RDONLY | O_CLOEXEC);
+    ssize_t size = pread(file, line, sizeof line - 1, 0);
+    close(file);
+    line[size > 0 ? size : 0] = '\0';
+    line[strcspn(line, "\n")] = '\0';
+    return line;
+}
+
+static bool is_script(const char *path)
+{
+    return strncmp(read_first_line(path), "#!", 2) == 0;
+}
+
+bool loader_knows_format(const char *path)
+{
+    return is_script(path) ||
+           strncmp(read_first_line(path), ELFMAG, SELFMAG) == 0;
+}
+
+char *loader_search(const char *name, bool takes_shims)
 {
     const char *folders = getenv("PATH");
     while (folders != NULL && *folders != '\0') {
@@ -90,11 +121,24 @@ static char *search(const char *name, const char *package)
         int size = (int)strcspn(folders, ":");
         char *path = sim_format("%.*s/%s", size, folders, name);
         if (access(path, X_OK) == 0 && stat(path, &status) == 0 &&
-            S_ISREG(status.st_mode)) {
+            S_ISREG(status.st_mode) &&
+            (takes_shims || strstr(path, "/shims/") == NULL ||
+             !is_script(path))) {
             return path;
         }
         free(path);
         folders += size + (folders[size] == ':' ? 1 : 0);
+    }
+    return NULL;
+}
+
+static _Noreturn void fail_to_find(const char *name, const char *package)
+{
+    const char *shim = loader_search(name, true);
+    if (shim != NULL) {
+        kit_fail("%s is a shim of a version manager, which needs child "
+                 "processes. Put the folder of the real %s on the PATH.",
+                 shim, name);
     }
     if (package != NULL) {
         kit_fail("there is no program %s on the PATH. Install %s.", name,
@@ -108,14 +152,20 @@ static char *search(const char *name, const char *package)
 char *loader_find(const char *name, const char *package)
 {
     struct image image;
-    char *found = strchr(name, '/') == NULL ? search(name, package) : NULL;
-    char *path = realpath(found != NULL ? found : name, NULL);
+    char *found = strchr(name, '/') == NULL ? loader_search(name, false)
+                                            : sim_strdup(name);
+    if (found == NULL) {
+        fail_to_find(name, package);
+    }
+    char *path = realpath(found, NULL);
     if (path == NULL) {
         kit_fail("%s: %s. A path counts from the folder of this file.", name,
                  strerror(errno));
     }
-    read_image(path, &image);
-    close(image.file);
+    if (!is_script(path)) {
+        read_image(path, &image);
+        close(image.file);
+    }
     free(found);
     return path;
 }
@@ -230,18 +280,21 @@ static uintptr_t put_text(struct stack *stack, const char *text)
     return put_bytes(stack, text, strlen(text) + 1);
 }
 
+size_t loader_count(char *const *list)
+{
+    size_t count = 0;
+    while (list != NULL && list[count] != NULL) {
+        count++;
+    }
+    return count;
+}
+
 /* Some programs expect the texts in their order, as Linux lays them out. */
 static void put_lists(struct stack *stack, char *const *arguments,
                       char *const *environment)
 {
-    size_t n_arguments = 0;
-    size_t n_variables = 0;
-    while (arguments[n_arguments] != NULL) {
-        n_arguments++;
-    }
-    while (environment[n_variables] != NULL) {
-        n_variables++;
-    }
+    size_t n_arguments = loader_count(arguments);
+    size_t n_variables = loader_count(environment);
     *stack->vector++ = n_arguments;
     uintptr_t *first = stack->vector;
     stack->vector += n_arguments + n_variables + 2;
@@ -254,14 +307,16 @@ static void put_lists(struct stack *stack, char *const *arguments,
 }
 
 /* Without a vDSO, the C library reads its clocks by system calls. */
-void loader_run(const char *path, char *const *arguments,
-                char *const *environment)
+static _Noreturn void run_image(const char *path, char *const *arguments,
+                                char *const *environment)
 {
     static struct image interpreter;
     char random[16];
     load(path, &program);
     machine.is_go = program.is_go;
     machine.program_path = path;
+    machine.arguments = arguments;
+    interpreter.base = 0;
     const struct image *first = &program;
     if (program.interpreter[0] != '\0') {
         load(program.interpreter, &interpreter);
@@ -305,4 +360,51 @@ void loader_run(const char *path, char *const *arguments,
     uintptr_t entry = first->base + first->header.e_entry;
     registers.gregs[REG_RIP] = (greg_t)entry;
     threads_enter(&registers);
+}
+
+/* --- scripts (execve(2), "Interpreter scripts") --------------------------- */
+
+/* Returns the command that a script's first `line` makes of its `arguments`.
+ * All that follows the interpreter in that line is a single argument. */
+static char **command_of_script(char *line, const char *name,
+                                char *const *arguments)
+{
+    size_t count = loader_count(arguments);
+    char **command = sim_calloc(count + 3, sizeof *command);
+    char **next = command;
+    for (char *end = line + strlen(line); end[-1] == ' ' || end[-1] == '\t';) {
+        *--end = '\0';
+    }
+
+    char *rest = line + strspn(line + 2, " \t") + 2;
+    *next++ = sim_strdup(strsep(&rest, " \t"));
+    if (rest != NULL) {
+        *next++ = sim_strdup(rest + strspn(rest, " \t"));
+    }
+    *next++ = sim_strdup(name);
+    memcpy(next, arguments + 1, count * sizeof *command);
+    return command;
+}
+
+void loader_run(const char *path, const char *name, char *const *arguments,
+                char *const *environment)
+{
+    for (unsigned n_scripts = 0; is_script(path); n_scripts++) {
+        /* A script may look for other files in its own folder. */
+        if (strchr(name, '/') == NULL || path_is_below(name, PATH_FOLDER)) {
+            name = path;
+        }
+        arguments = command_of_script(read_first_line(path), name, arguments);
+        char *real = NULL;
+        long error = n_scripts < MAX_SCRIPTS
+                         ? paths_find_executable(arguments[0], &real)
+                         : -ELOOP;
+        if (error != 0) {
+            kit_fail("%s: its interpreter \"%s\" cannot be run: %s", name,
+                     arguments[0], strerror((int)-error));
+        }
+        path = real;
+        name = arguments[0];
+    }
+    run_image(path, arguments, environment);
 }

@@ -344,6 +344,15 @@ void memory_note_change(const struct description *file, long offset,
     copy->size = (size_t)offset;
 }
 
+void memory_unmap_all(void)
+{
+    memory_write_back();
+    munmap(NULL, PROGRAM_END);
+    memory.n_maps = 0;
+    memory.heap = memory.heap_end = 0;
+    memory.unused = (struct range){FIRST_ADDRESS, PROGRAM_END};
+}
+
 /* --- calls ---------------------------------------------------------------- */
 
 SYSCALL(brk, uintptr_t wanted)

@@ -24,6 +24,9 @@ void memory_write_back(void);
 void memory_note_change(const struct description *file, long offset,
                         const void *data, size_t size);
 
+/* Removes all of the program's memory, after it has written its maps back. */
+void memory_unmap_all(void);
+
 /* In a fork, replaces the program's writable shared maps by copies, so that its
  * stores do not reach the parent. Returns false if that fails. */
 bool memory_unshare(void);

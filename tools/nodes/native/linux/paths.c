@@ -290,6 +290,30 @@ static long stat_path(const struct resolved *resolved, struct stat *status)
     return error == -ENOENT && stat_real(resolved, status) ? 0 : error;
 }
 
+long paths_find_executable(const char *path, char **real)
+{
+    struct resolved resolved;
+    struct stat status;
+    long error = resolve(AT_FDCWD, path, &resolved);
+    if (error == 0 && !is_system_path(&resolved) &&
+        files_stat(resolved.folder, resolved.name, &status) == 0 &&
+        S_ISREG(status.st_mode)) {
+        kit_refuse("execve() of %s, which is on the simulated disk. For a "
+                   "script, name its interpreter first",
+                   path);
+    }
+    if (error != 0 || !stat_real(&resolved, &status)) {
+        return error != 0 ? error : -ENOENT;
+    }
+    if (!S_ISREG(status.st_mode) || (status.st_mode & 0111) == 0) {
+        return -EACCES;
+    }
+    char *link = paths_real(resolved.absolute);
+    *real = realpath(link, NULL);
+    free(link);
+    return *real != NULL ? 0 : -ENOENT;
+}
+
 /* A real link counts as what it leads to. */
 SYSCALL(newfstatat, int folder, const char *path, struct stat *status,
         int flags)

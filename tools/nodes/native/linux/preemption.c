@@ -24,7 +24,8 @@ static struct {
 
 void preempt_note_locks(const int *n_held)
 {
-    preemptions.count_offset = (uintptr_t)n_held - current->tls;
+    preemptions.count_offset =
+        n_held != NULL ? (uintptr_t)n_held - current->tls : 0;
 }
 
 /* The threads of Go are not its goroutines, so their order means little. */

@@ -10,7 +10,8 @@
 
 #include "tools/nodes/native/linux/threads.h"
 
-/* Records where the current thread counts the locks that it holds. */
+/* Records where the current thread counts the locks that it holds. NULL
+ * means that this is not known, as in a new program. */
 void preempt_note_locks(const int *n_held);
 
 /* May preempt this thread before system call `number` with arguments `a`. */

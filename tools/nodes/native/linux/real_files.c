@@ -143,6 +143,9 @@ char *paths_real(const char *path)
     if (strcmp(path, "/proc/self/exe") == 0) {
         return sim_strdup(machine.program_path);
     }
+    if (strncmp(path, PATH_FOLDER "/", sizeof PATH_FOLDER) == 0) {
+        return loader_search(path + sizeof PATH_FOLDER, false);
+    }
     for (size_t i = 0; i < sizeof hidden / sizeof *hidden; i++) {
         if (path_is_below(path, hidden[i])) {
             return NULL;

@@ -109,6 +109,9 @@ void signals_raise(int signal)
 
 void signals_deliver_due(void)
 {
+    if (current->must_end) {
+        threads_end();
+    }
     for (int signal; (signal = take_pending(~current->blocked_signals)) != 0;) {
         siginfo_t info = info_of(signal);
         if (!is_ignored(signal)) {
@@ -128,6 +131,42 @@ void signals_deliver_fault(siginfo_t *info, ucontext_t *context)
     }
     deliver(info, context);
     signals_deliver_due();
+}
+
+/* As on Linux, SIGKILL ends the wait of each thread, so that its system call
+ * releases what it holds. Returns whether there is such a thread. */
+static bool tell_others_to_end(void)
+{
+    bool has_others = false;
+    struct thread *thread = NULL;
+    for (size_t i = 0; (thread = threads_at(i)) != NULL; i++) {
+        if (thread != current && threads_is_of_program(thread)) {
+            thread->must_end = true;
+            thread->pending_signals |= bit_of(SIGKILL);
+            thread->blocked_signals = 0;
+            thread->wait = RUNS;
+            has_others = true;
+        }
+    }
+    return has_others;
+}
+
+void signals_end_other_threads(void)
+{
+    while (tell_others_to_end()) {
+        threads_pause(NS_PER_MS);
+    }
+}
+
+void signals_forget_handlers(void)
+{
+    for (int signal = 1; signal < N_SIGNALS; signal++) {
+        bool stays = actions[signal].handler.number == IGNORED;
+        actions[signal] =
+            (struct action){.handler.number = stays ? IGNORED : BY_DEFAULT};
+    }
+    current->n_handlers = 0;
+    current->signal_stack.ss_size = 0;
 }
 
 /* Returns the mask that a call sets while it waits, or NULL. */

@@ -17,6 +17,12 @@ void signals_deliver_fault(siginfo_t *info, ucontext_t *context);
 /* Runs the handlers of the current thread's due signals. */
 void signals_deliver_due(void);
 
+/* For execve(): ends the program's other threads, and waits for that. */
+void signals_end_other_threads(void);
+
+/* For execve(): gives each signal that is not ignored its default action. */
+void signals_forget_handlers(void);
+
 /* Carries out a system call by `call`, with the mask that one like ppoll()
  * has. Then sets the result in the registers, and runs the due handlers. */
 void signals_make_call(int number, const union argument *a,

@@ -1,15 +1,20 @@
-/* Simulates the system calls for threads, and refuses fork() and execve(). */
+/* Simulates the system calls for threads, and execve(). It refuses fork(). */
 #include <asm/prctl.h>
 #include <limits.h>
 #include <linux/futex.h>
 #include <sched.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/base/memory.h"
 #include "tools/nodes/native/linux/clock.h"
+#include "tools/nodes/native/linux/files.h"
 #include "tools/nodes/native/linux/inside.h"
+#include "tools/nodes/native/linux/loader.h"
+#include "tools/nodes/native/linux/memory.h"
 #include "tools/nodes/native/linux/preemption.h"
 #include "tools/nodes/native/linux/process.h"
+#include "tools/nodes/native/linux/signals.h"
 
 static long wait_for_futex(const int *futex, int expected, unsigned bits,
                            uint64_t until_ns)
@@ -69,6 +74,9 @@ static void start_cloned_thread(void *argument)
     mcontext_t registers = *(mcontext_t *)argument;
     free(argument);
     preempt_at_start(current->creator);
+    if (current->must_end) {
+        threads_end();
+    }
     threads_enter(&registers);
 }
 
@@ -77,11 +85,50 @@ SYSCALL_0(fork)
     if (machine.is_go) { /* Its libraries ask such programs as getconf. */
         return process_unsupported("child processes", EAGAIN);
     }
-    kit_refuse("child processes. Start the server itself, in the foreground");
+    hooks.refuse_child();
+    return 0;
 }
 SYSCALL_ALIAS(vfork, fork);
-SYSCALL_ALIAS(execve, fork);
-SYSCALL_ALIAS(execveat, fork);
+
+/* Copies a list out of the program's memory. */
+static char **copy_list(char *const *list)
+{
+    size_t count = loader_count(list);
+    char **copy = sim_calloc(count + 1, sizeof *copy);
+    for (size_t i = 0; i < count; i++) {
+        copy[i] = sim_strdup(list[i]);
+    }
+    return copy;
+}
+
+SYSCALL(execve, const char *path, char *const *arguments,
+        char *const *environment)
+{
+    char *real = NULL;
+    long error = paths_find_executable(path, &real);
+    if (error != 0 || !loader_knows_format(real) || current->must_end) {
+        free(real);
+        return error != 0 ? error : -ENOEXEC;
+    }
+    sanitizers_refuse(real);
+
+    /* Linux gives a program without arguments an empty name. */
+    char *const unnamed[] = {(char[]){""}, NULL};
+    char *name = sim_strdup(path);
+    arguments = copy_list(loader_count(arguments) > 0 ? arguments : unnamed);
+    environment = copy_list(environment);
+
+    signals_end_other_threads();
+    signals_forget_handlers();
+    memory_unmap_all();
+    descriptors_close_on_exec();
+    preempt_note_locks(NULL);
+    current->id = machine.process;
+    current->tls = 0;
+    current->clear_tid = NULL;
+    memset(current->name, 0, sizeof current->name);
+    loader_run(real, name, arguments, environment);
+}
 
 SYSCALL(clone, size_t flags, long stack, int *id_for_parent, int *id_for_child,
         uintptr_t tls)
@@ -113,8 +160,7 @@ SYSCALL_0(exit)
         *current->clear_tid = 0;
         threads_wake_futex(current->clear_tid, 1, UINT_MAX);
     }
-    current->wait = HAS_ENDED;
-    threads_yield();
+    threads_end();
     return 0;
 }
 

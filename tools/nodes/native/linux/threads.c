@@ -103,11 +103,16 @@ void threads_yield(void)
     threads__switch(&current->stack_pointer, threads.stack_pointer);
 }
 
+void threads_end(void)
+{
+    current->wait = HAS_ENDED;
+    threads_yield();
+}
+
 static void begin_thread(void)
 {
     current->function(current->argument);
-    current->wait = HAS_ENDED;
-    threads_yield();
+    threads_end();
 }
 
 struct thread *threads_start(void (*function)(void *argument), void *argument)

@@ -42,6 +42,7 @@ struct thread {
     stack_t signal_stack;  /* from sigaltstack(); its size is 0 without one */
     char name[16];         /* from prctl(PR_SET_NAME) */
     int *clear_tid; /* zeroed and woken as a futex when the thread ends */
+    bool must_end;  /* Another thread has called execve(). */
 
     /* The rest is for the scheduler. */
     void *stack, *stack_pointer; /* its stack in the kit, and its saved SP */
@@ -126,6 +127,9 @@ long threads_wake_futex(const int *futex, int limit, unsigned bits);
 
 /* Lets the scheduler choose again. */
 void threads_yield(void);
+
+/* Ends this thread, and so does not return. */
+void threads_end(void);
 
 /* Counts a read of the clock, or a failed attempt, to notice a busy loop. */
 void threads_poll(void);
