@@ -66,6 +66,8 @@ static void end(void)
         fputs("cannot join\n", stderr);
         exit(1);
     }
+    for (bool waits = is("spin"); waits && nothing == NULL;) {
+    }
     for (volatile unsigned long laps = is("loop"); laps > 0;) {
         laps++;
     }
@@ -145,5 +147,6 @@ int main(int argc, char **argv)
  *             settings, the run passes
  *   always    it exits with code 1 at each start, which no restart mends
  *   loop      it loops for ever without a system call
+ *   spin      it waits for ever for a flag, in a loop that changes nothing
  *   deadlock  two threads of node 1 each wait for the other's lock
  */

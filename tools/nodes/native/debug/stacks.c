@@ -230,10 +230,10 @@ struct locations stacks_read_go(char *traceback)
     return locations;
 }
 
-const char *stacks_describe(void)
+const char *stacks_describe(const struct thread *thread)
 {
     struct sim_text text = {0};
-    struct call_stack stack = stacks_of(current);
+    struct call_stack stack = stacks_of(thread);
     struct locations locations = stacks_locate(&stack);
     for (size_t i = 0; i < sim_min(locations.count, SENTENCE_LOCATIONS); i++) {
         const struct source_location *location = &locations.items[i];

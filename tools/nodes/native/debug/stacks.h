@@ -49,8 +49,9 @@ bool stacks_is_in(const struct call_stack *stack, const char *text);
 /* Parses the locations in the stack trace that Go prints. Modifies the text. */
 struct locations stacks_read_go(char *traceback);
 
-/* Returns " It is at FILE:LINE, in FUNCTION, called from ..." for the current
- * thread, or "". */
-const char *stacks_describe(void);
+/* Returns " It is at FILE:LINE, in FUNCTION, called from ..." for the thread,
+ * or
+ * "". */
+const char *stacks_describe(const struct thread *thread);
 
 #endif

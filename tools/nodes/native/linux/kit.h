@@ -50,6 +50,7 @@ struct linux_machine {
 extern struct linux_machine machine;
 
 struct description;
+struct thread;
 
 /* All calls from linux/ to the layers above it. Each has to be set before the
  * program runs, and is called in the program's current thread. */
@@ -70,7 +71,7 @@ struct hooks {
     void (*note_io)(const char *what, uint32_t to, const char *path);
 
     /* Returns a sentence with the thread's source lines, or "". */
-    const char *(*describe_stack)(void);
+    const char *(*describe_stack)(const struct thread *thread);
 
     /* raftsim has found the thread hanging. Prints its stack, and exits. */
     void (*dump_stack)(void);

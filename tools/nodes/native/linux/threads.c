@@ -311,6 +311,7 @@ bool threads_wait(enum wait wait, uint64_t until_ns)
     current->until_ns = until_ns;
     current->call_ns = sim_max(until_ns, machine.now_ns + threads_tick_ns());
     current->polls = 0;
+    current->busy_ns = 0;
     threads_yield();
     return machine.now_ns < until_ns;
 }
@@ -342,6 +343,9 @@ void threads_poll(void)
 {
     assert(current != NULL);
     if (++current->polls > BUSY_POLLS) {
+        if (current->busy_ns == 0) {
+            current->busy_ns = machine.now_ns;
+        }
         current->wait = SPINS;
         current->until_ns = current->call_ns =
             machine.now_ns + threads_tick_ns();

@@ -52,6 +52,7 @@ struct thread {
     const int *futex;    /* the int that it waits on; NULL once woken */
     unsigned futex_bits; /* the mask of FUTEX_WAIT_BITSET */
     uint32_t polls;      /* calls of threads_poll() since its last wait */
+    uint64_t busy_ns;    /* since when it is in a busy loop, or 0 */
     uintptr_t creator;   /* the parent's stack pointer at clone() */
     uint64_t no_pause_until_ns;       /* no random pause before this time */
     void (*function)(void *argument); /* what the thread runs */

@@ -110,7 +110,7 @@ static void handle_kit_fault(const siginfo_t *info, greg_t *registers)
         "the native kit has faulted at the address %p, in the system call "
         "%s. If the program has passed that address, Linux gives EFAULT.%s",
         info->si_addr, syscalls_name(trap.number),
-        is_in_call ? hooks.describe_stack() : "");
+        is_in_call ? hooks.describe_stack(current) : "");
 }
 
 static void handle_signal(siginfo_t *info, ucontext_t *context, uintptr_t tls)
