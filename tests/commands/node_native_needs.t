@@ -54,6 +54,7 @@ Nor does the status of a real file, whose copy has another inode and other times
   $ command -v go >/dev/null || exit 80
   $ CGO_ENABLED=0 go build -o static "$sources/go/needs/needs.go"
   $ repeats ./static; pick -v '^same' <first
+  path: 127 <nil>
   time: 17000000* (glob)
   lacks: interfaces [] <nil>
   lacks: addresses [] <nil>

@@ -143,6 +143,8 @@ DIFFERENCES = [
                "files, the program's path, `LD_LIBRARY_PATH`, the results of `cpuid`, "
                "`rdpid`, `rdrand`, `rdseed` and `madvise`, and the address of a signal "
                "handler's stack."),
+    Difference(NATIVE, ACCUSATION, "A program in Go gets its own path with leading "
+               "slashes up to 127 bytes, so that its runs do not depend on its folder."),
     Difference(NATIVE, REFUSAL, "There is no priority inheritance or `FUTEX_WAKE_OP`, "
                "and a bad pointer gives `EFAULT` only at the start of a buffer.",
                {"missing_inheritance_of_priorities": REFUSED,

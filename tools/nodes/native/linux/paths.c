@@ -24,6 +24,9 @@
 #define KERNEL_OPEN_FLAGS                                                      \
     (O_ACCMODE | O_CREAT | O_EXCL | O_TRUNC | O_APPEND | O_SYNC | O_DIRECTORY)
 
+/* This is the longest path that fits into the first buffer of os.Readlink(). */
+#define GO_PATH_BYTES 127u
+
 /* A path in two forms: as raftsim's kernel takes it, and absolute. */
 struct resolved {
     int folder;       /* The kernel's descriptor of a folder, or -1. */
@@ -348,15 +351,28 @@ SYSCALL(inotify_add_watch, int descriptor, const char *path)
 }
 SYSCALL_RETURNS(inotify_rm_watch, 0);
 
+/* In Go, the length of this path moves the garbage collections, and so the
+ * whole run. Leading slashes give it the same length on each host. */
+static size_t read_own_path(char *target, size_t room)
+{
+    size_t size = strlen(machine.program_path);
+    size_t whole = machine.is_go && !machine.imitates_6
+                       ? sim_max(size, GO_PATH_BYTES)
+                       : size;
+    size_t n_slashes = sim_min(whole - size, room);
+    memset(target, '/', n_slashes);
+    memcpy(target + n_slashes, machine.program_path,
+           sim_min(size, room - n_slashes));
+    return sim_min(whole, room);
+}
+
 SYSCALL(readlinkat, int folder, const char *path, char *target, int room)
 {
     struct resolved resolved;
     struct stat status;
     long error = room <= 0 ? -EINVAL : resolve(folder, path, &resolved);
     if (error == 0 && strcmp(resolved.absolute, "/proc/self/exe") == 0) {
-        size_t size = sim_min(strlen(machine.program_path), (size_t)room);
-        memcpy(target, machine.program_path, size);
-        return (long)size;
+        return (long)read_own_path(target, (size_t)room);
     }
     error = error != 0 ? error : stat_path(&resolved, &status);
     return error != 0 ? error : -EINVAL;

@@ -73,6 +73,9 @@ func readClocks() {
 }
 
 func main() {
+	self, _ := os.Executable()
+	_, selfError := os.Stat(self)
+	fmt.Println("path:", len(self), selfError)
 	collectBesideWork()
 	spin()
 	collectOnFourProcessors()
