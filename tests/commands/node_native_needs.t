@@ -31,17 +31,30 @@ programs run in an interpreter.
   $ compare static
   $ repeats './static facts'
 
+## execve() keeps and resets what it does on Linux
+
+  $ ./needs execute >linux; prints './needs execute' | diff linux -; tail -n 4 linux
+  renamed has the same id: 1, and is the main thread: 1
+  mask kept: 1, handler reset: 1, memory new: 1
+  close: Bad file descriptor
+  write: Broken pipe
+
 ## No clock, and no file of /proc or /dev, tells of the real machine
 
   $ repeats './needs facts'; pick '^/dev/urandom|^clock 0' <first
   /dev/urandom: works
   clock 0: 17000000* (glob)
 
+Nor does the status of a real file, whose copy has another inode and other times of access and change.
+
+  $ cp -p needs copy; prints './copy facts' | grep '^real' | diff <(grep '^real' first) -
+
 ## Go's runtime works, its vDSO has the simulated time, and what the machine lacks gets an error and a warning (all)
 
   $ command -v go >/dev/null || exit 80
   $ CGO_ENABLED=0 go build -o static "$sources/go/needs/needs.go"
   $ repeats ./static; pick -v '^same' <first
+  path: 127 <nil>
   time: 17000000* (glob)
   lacks: interfaces [] <nil>
   lacks: addresses [] <nil>
@@ -83,6 +96,15 @@ Each round prints what its loop had stored when the other thread ran, and the ti
   round 2 has ended
   round 3 has ended
   a signal has ended a spin
+
+## A spin whose turn is too long hangs, as machine.md says (all)
+
+  $ ./needs pauses 1000; prints './needs pauses 100'
+  the spin has ended
+  the spin has ended
+  $ RAFTSIM_STEP_SECONDS=1 run './needs pauses 1000' | unwrap | pick -o 'has a thread .* without blocking'
+  has a thread that has run for 1 s (RAFTSIM_STEP_SECONDS) without blocking
+  [2]
 
 ## A long loop that counts in memory or in a vector register is not interrupted (all)
 

@@ -111,10 +111,8 @@ DIFFERENCES = [
                "socket gets everything. `SO_RCVLOWAT` has no effect.",
                {"low_water_mark": "True"}),
     Difference(NATIVE, REFUSAL, "There is no multicast, control data, `SIOCOUTQ`, "
-               "`SOCK_SEQPACKET`, `pthread_cancel`, timer signal, or `kill` with a "
-               "blocked signal.",
-               {"missing_cancellation": REFUSED, "missing_signal_to_any_thread": REFUSED,
-                "missing_signal_from_a_timer": REFUSED,
+               "`SOCK_SEQPACKET`, `pthread_cancel` or timer signal.",
+               {"missing_cancellation": REFUSED, "missing_signal_from_a_timer": REFUSED,
                 "missing_count_of_unsent_bytes": REFUSED,
                 "missing_sequenced_packets": REFUSED}),
 
@@ -135,6 +133,18 @@ DIFFERENCES = [
                 "missing_signal_in_a_descriptor": "'EAGAIN'",
                 "missing_robust_mutex": "'EBUSY'",
                 "missing_frames_below_a_handler": "False"}),
+    Difference(NATIVE, MISS, "A second inotify watch of a path gets a new number, and "
+               "removing an unknown watch succeeds.",
+               {"missing_list_of_watches": "(False, 0)"}),
+    Difference(NATIVE, ACCUSATION, "A thread that spins without a system call hangs if a "
+               "turn of its loop has more than 1,024 instructions, or changes a count."),
+    Difference(NATIVE, ACCUSATION, "These values are the host's, so a run that depends "
+               "on them may not repeat: the content, mode and modification time of real "
+               "files, the program's path, `LD_LIBRARY_PATH`, the results of `cpuid`, "
+               "`rdpid`, `rdrand`, `rdseed` and `madvise`, and the address of a signal "
+               "handler's stack."),
+    Difference(NATIVE, ACCUSATION, "A program in Go gets its own path with leading "
+               "slashes up to 127 bytes, so that its runs do not depend on its folder."),
     Difference(NATIVE, REFUSAL, "There is no priority inheritance or `FUTEX_WAKE_OP`, "
                "and a bad pointer gives `EFAULT` only at the start of a buffer.",
                {"missing_inheritance_of_priorities": REFUSED,
@@ -149,6 +159,8 @@ DIFFERENCES = [
                "Limits, priorities, affinities and `mlock` have no effect. In Rust, "
                "taking a free lock never switches threads."),
     Difference(ALL, REFUSAL, "There are no child processes or named Unix sockets."),
+    Difference(NATIVE, REFUSAL, "`execve` loads only real files, and there is no "
+               "`execveat`."),
     Difference(ALL, MISS, "Computing takes no time. Races are not found within a "
                "statement or a library, or in native code between locks and system "
                "calls."),

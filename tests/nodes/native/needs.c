@@ -3,13 +3,15 @@
  * whether it is linked statically or not. With the argument "facts", it prints
  * values that would differ between two runs if they came from the real machine.
  * With "large", it makes a large file, or prints what that file has. With
- * "spin" and "count", it runs loops without system calls. */
+ * "spin", "pauses N" and "count", it runs loops without system calls. With
+ * "execute", it replaces itself by execve(). */
 #define _GNU_SOURCE
 #include <errno.h>
 #include <fcntl.h>
 #include <netinet/in.h>
 #include <pthread.h>
 #include <sched.h>
+#include <setjmp.h>
 #include <signal.h>
 #include <stdbool.h>
 #include <stdint.h>
@@ -110,6 +112,67 @@ static void send_ignored_signals(void)
            pthread_kill(other, SIGUSR1));
 }
 
+static _Atomic long receiver;
+
+static void note_receiver(int signal)
+{
+    (void)signal;
+    receiver = syscall(SYS_gettid);
+}
+
+static void *signal_process(void *unused)
+{
+    usleep(1000);
+    kill(getpid(), SIGTERM);
+    return unused;
+}
+
+/* No other thread may exist yet, because it would take a blocked signal. */
+static void send_signals_to_process(void)
+{
+    pthread_t other;
+    sigset_t set;
+    sigaction(SIGTERM, &(struct sigaction){.sa_handler = note_receiver}, NULL);
+    pthread_create(&other, NULL, signal_process, NULL);
+    pthread_join(other, NULL);
+    while (receiver == 0) {
+        usleep(1000);
+    }
+    printf("the main thread gets the signal: %d\n", receiver == getpid());
+
+    sigemptyset(&set);
+    sigaddset(&set, SIGTERM);
+    sigprocmask(SIG_BLOCK, &set, NULL);
+    pthread_create(&other, NULL, signal_process, NULL);
+    printf("if all block it, sigwait gets %d\n", sigwaitinfo(&set, NULL));
+    pthread_join(other, NULL);
+
+    receiver = 0;
+    kill(getpid(), SIGTERM);
+    printf("it stays pending: %d\n", receiver == 0);
+    sigprocmask(SIG_UNBLOCK, &set, NULL);
+    printf("until a thread unblocks it: %d\n", receiver != 0);
+}
+
+static sigjmp_buf after_fault;
+
+static void leave_fault(int signal)
+{
+    sigset_t set;
+    sigprocmask(SIG_BLOCK, NULL, &set);
+    printf("a fault is blocked in its handler: %d\n",
+           sigismember(&set, signal));
+    siglongjmp(after_fault, 1);
+}
+
+static void handle_fault(void)
+{
+    sigaction(SIGILL, &(struct sigaction){.sa_handler = leave_fault}, NULL);
+    if (sigsetjmp(after_fault, 1) == 0) {
+        __asm__ volatile("ud2");
+    }
+}
+
 /* Reads the clock by the vsyscall page, if it exists, as Go up to 1.13 does. */
 static void read_old_clock(void)
 {
@@ -141,19 +204,39 @@ static void bind_without_name(void)
                  bind(socket(AF_UNIX, SOCK_DGRAM, 0), &none, sizeof(short)));
 }
 
+static void print_status(const char *name, int file)
+{
+    struct stat status = {0};
+    fstat(file, &status);
+    printf("%s: device %lu, inode %lu, owner %u, times %ld %ld %ld\n", name,
+           status.st_dev, status.st_ino, status.st_uid, status.st_atim.tv_nsec,
+           status.st_mtim.tv_nsec, status.st_ctim.tv_nsec);
+}
+
 static void print_facts(void)
 {
-    static const char *const paths[] = {
-        "/proc/uptime",    "/proc/stat",         "/proc/sys/kernel/random/uuid",
-        "/proc/self/stat", "/proc/net/tcp",      "/proc/self/maps",
-        "/dev/urandom",    "/dev/random",        "/proc/loadavg",
-        "/proc/meminfo",   "/sys/../proc/uptime"};
+    static const char *const paths[] = {"/proc/uptime",
+                                        "/proc/stat",
+                                        "/proc/sys/kernel/random/uuid",
+                                        "/proc/self/stat",
+                                        "/proc/net/tcp",
+                                        "/proc/self/maps",
+                                        "/dev/urandom",
+                                        "/dev/random",
+                                        "/proc/loadavg",
+                                        "/proc/meminfo",
+                                        "/sys/../proc/uptime",
+                                        "//proc/uptime",
+                                        "/usr/../proc/self/stat"};
     for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
         uint64_t start[4] = {0};
         print_result(paths[i],
                      read(open(paths[i], O_RDONLY), start, sizeof start));
         printf("%lx\n", start[0] ^ start[1] ^ start[2] ^ start[3]);
     }
+    print_status("memory", memfd_create("memory", 0));
+    print_status("synthetic", open("/etc/hosts", O_RDONLY));
+    print_status("real", open("/proc/self/exe", O_RDONLY));
     for (clockid_t clock = 0; clock <= CLOCK_TAI; clock++) {
         struct timespec now = {0};
         clock_gettime(clock, &now);
@@ -224,6 +307,25 @@ static void end_spins(void)
     puts("a signal has ended a spin");
 }
 
+static void *set_flag_later(void *unused)
+{
+    usleep(30000);
+    flag = 1;
+    return unused;
+}
+
+static void spin_with_pauses(long n_pauses)
+{
+    pthread_t other;
+    pthread_create(&other, NULL, set_flag_later, NULL);
+    while (flag == 0) {
+        for (long i = 0; i < n_pauses; i++) {
+            __builtin_ia32_pause();
+        }
+    }
+    puts("the spin has ended");
+}
+
 static void *take_turns(void *unused)
 {
     for (; flag == 0; sched_yield()) {
@@ -257,6 +359,68 @@ static void count_beside_a_thread(void)
            after - between);
 }
 
+/* The descriptors of the pipe that is open across execve(). */
+enum { CLOSED_END = 20, KEPT_END };
+
+static void *read_pipe(void *unused)
+{
+    char byte = 0;
+    print_result("read", read(CLOSED_END, &byte, 1));
+    return unused;
+}
+
+static void *execute_self(void *unused)
+{
+    char id[32];
+    snprintf(id, sizeof id, "ID=%d", getpid());
+    char *variables[] = {id, getenv("RAFTSIM_NODE") ? "RAFTSIM_NODE=1" : NULL,
+                         NULL};
+    usleep(1000);
+    execve("/proc/self/exe", (char *[]){"renamed", "executed", NULL},
+           variables);
+    return unused;
+}
+
+/* A thread calls execve() while the main thread reads, and another one spins.
+ */
+static void execute(void)
+{
+    char *none[] = {"none", NULL};
+    pthread_t other;
+    sigset_t set;
+    int ends[2];
+    print_result("a missing file", execv("/missing", none));
+    print_result("a folder", execv("/usr", none));
+    print_result("a text", execv("/usr/include/stdio.h", none));
+
+    print_result("pipe", pipe2(ends, O_CLOEXEC));
+    dup3(ends[0], CLOSED_END, O_CLOEXEC);
+    dup2(ends[1], KEPT_END);
+    signal(SIGPIPE, SIG_IGN);
+    signal(SIGUSR1, set_flag);
+    sigemptyset(&set);
+    sigaddset(&set, SIGHUP);
+    sigprocmask(SIG_BLOCK, &set, NULL);
+    pthread_create(&other, NULL, spin, NULL);
+    pthread_create(&other, NULL, execute_self, NULL);
+    read_pipe(NULL);
+}
+
+static void print_what_execve_kept(const char *name)
+{
+    sigset_t set;
+    const char *id = getenv("ID");
+    sigprocmask(SIG_BLOCK, NULL, &set);
+    printf("%s has the same id: %d, and is the main thread: %d\n", name,
+           id != NULL && strtol(id, NULL, 10) == getpid(),
+           syscall(SYS_gettid) == getpid());
+    printf("mask kept: %d, handler reset: %d, memory new: %d\n",
+           sigismember(&set, SIGHUP), signal(SIGUSR1, SIG_DFL) == SIG_DFL,
+           phase == 0);
+    print_result("close", close(CLOSED_END));
+    print_result("write", write(KEPT_END, "a", 1));
+}
+
 int main(int argc, char **argv)
 {
     const struct sockaddr_in own = {.sin_family = AF_INET};
@@ -265,15 +429,23 @@ int main(int argc, char **argv)
         keep_large_file();
     } else if (argc > 1 && strcmp(argv[1], "spin") == 0) {
         end_spins();
+    } else if (argc > 2 && strcmp(argv[1], "pauses") == 0) {
+        spin_with_pauses(strtol(argv[2], NULL, 10));
     } else if (argc > 1 && strcmp(argv[1], "count") == 0) {
         count_beside_a_thread();
+    } else if (argc > 1 && strcmp(argv[1], "execute") == 0) {
+        execute();
+    } else if (argc > 1 && strcmp(argv[1], "executed") == 0) {
+        print_what_execve_kept(argv[0]);
     } else if (argc > 1) {
         print_facts();
     } else {
         use_sparse_file();
         use_large_map();
         use_signal_stack();
+        send_signals_to_process();
         send_ignored_signals();
+        handle_fault();
         read_old_clock();
         pass_bad_buffers();
         bind_without_name();

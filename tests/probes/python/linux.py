@@ -34,7 +34,7 @@ FALLOC_FL_ZERO_RANGE = 16
 SYS_FUTEX = 202
 SYS_IO_SETUP, SYS_IO_GETEVENTS = 206, 208
 SA_RESTART = 0x10000000
-MAP_FIXED_NOREPLACE = 0x100000
+MAP_32BIT, MAP_FIXED_NOREPLACE = 0x40, 0x100000
 IN_MODIFY = 2
 FUTEX_WAIT, FUTEX_WAKE = 0, 1
 FUTEX_CMP_REQUEUE, FUTEX_WAKE_OP, FUTEX_UNLOCK_PI = 4, 5, 7
@@ -569,6 +569,80 @@ def signal_ends_a_read_as_in_java() -> object:
     return signalled(read)
 
 
+def blocked_signals() -> list[int]:
+    return sorted(signal.pthread_sigmask(signal.SIG_BLOCK, []))
+
+
+@probe
+def raised_signal_is_blocked_in_its_handler() -> object:
+    """The handler raises it again, and changes the mask, which its return undoes."""
+    steps: list[object] = []
+
+    @ctypes.CFUNCTYPE(None, ctypes.c_int)
+    def handler(number: int) -> None:
+        steps.append(blocked_signals())
+        if len(steps) == 1:
+            call("raise", number)
+        signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGALRM])
+        steps.append("returns")
+
+    on_signal(0, handler, set_of(signal.SIGHUP))
+    signal.pthread_sigmask(signal.SIG_SETMASK, [])
+    call("raise", signal.SIGUSR2)
+    return steps, blocked_signals()
+
+
+@probe
+def ignoring_discards_a_pending_signal() -> object:
+    signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGUSR2])
+    call("raise", signal.SIGUSR2)
+    before = signal.SIGUSR2 in signal.sigpending()
+    on_signal(0, ctypes.c_void_p(signal.SIG_IGN))
+    return before, signal.SIGUSR2 in signal.sigpending()
+
+
+@probe
+def timer_signal_is_turned_off() -> object:
+    """Valkey does this at its start."""
+    return (signal.setitimer(signal.ITIMER_REAL, 0), signal.getitimer(signal.ITIMER_PROF),
+            call("getitimer", 9, ctypes.create_string_buffer(32)))
+
+
+# --- files in memory, and addresses -----------------------------------------------------
+
+
+@probe
+def memory_file_has_the_time_of_its_machine() -> object:
+    first, second = (os.fstat(os.memfd_create("status")) for _ in range(2))
+    return (abs(first.st_mtime - time.time()) < HOUR_S, first.st_uid == os.getuid(),
+            first.st_nlink, first.st_ino == second.st_ino)
+
+
+@probe
+def memory_file_is_sealed() -> object:
+    plain, file = os.memfd_create("plain"), os.memfd_create("a", os.MFD_ALLOW_SEALING)
+    os.write(file, b"ab")
+    return (call("fcntl", plain, fcntl.F_ADD_SEALS, fcntl.F_SEAL_SHRINK),
+            call("fcntl", file, fcntl.F_ADD_SEALS, fcntl.F_SEAL_SHRINK),
+            call("fcntl", file, fcntl.F_GET_SEALS), attempt(os.ftruncate, file, 1))
+
+
+@probe
+def memory_is_mapped_at_low_addresses() -> object:
+    maps = [mmap.mmap(-1, PAGE, mmap.MAP_PRIVATE | MAP_32BIT) for _ in range(2)]
+    return [ctypes.addressof(ctypes.c_char.from_buffer(low)) < 2**31 for low in maps]
+
+
+@probe
+def memory_addresses_are_used_again() -> object:
+    """It maps 256 TiB in all, and a map that stays must keep its data."""
+    kept = mmap.mmap(-1, PAGE)
+    kept[0] = 7
+    for _ in range(512):
+        mmap.mmap(-1, 2**39, mmap.MAP_PRIVATE, prot=0).close()
+    return kept[0]
+
+
 # --- wrong arguments --------------------------------------------------------------------
 
 
@@ -916,6 +990,13 @@ def missing_events_of_inotify() -> object:
 
 
 @probe
+def missing_list_of_watches() -> object:
+    watcher = call("inotify_init1", 0)
+    first, second = (call("inotify_add_watch", watcher, b".", IN_MODIFY) for _ in "12")
+    return first == second, call("inotify_rm_watch", watcher, 999)
+
+
+@probe
 def missing_highest_addresses() -> object:
     return maps_at(0x4000 << 32)
 
@@ -934,13 +1015,6 @@ def missing_cancellation() -> object:
     LIBC.pthread_create(ctypes.byref(thread), None, LIBC.pause, None)
     time.sleep(SHORT_S)
     return LIBC.pthread_cancel(thread), LIBC.pthread_join(thread, None)
-
-
-@probe
-def missing_signal_to_any_thread() -> object:
-    on_signal(SA_RESTART)
-    signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGUSR2])
-    return os.kill(os.getpid(), signal.SIGUSR2)
 
 
 @probe

@@ -29,7 +29,8 @@ struct locations {
     size_t count;
 };
 
-/* Returns the server's executable and libraries, as of the first call. */
+/* Returns the server's executable and libraries, as of the first call since
+ * it was loaded. */
 const struct loaded_file *stacks_objects(void);
 
 /* Returns whether one of those that are the user's was built with -g. */
@@ -48,8 +49,9 @@ bool stacks_is_in(const struct call_stack *stack, const char *text);
 /* Parses the locations in the stack trace that Go prints. Modifies the text. */
 struct locations stacks_read_go(char *traceback);
 
-/* Returns " It is at FILE:LINE, in FUNCTION, called from ..." for the current
- * thread, or "". */
-const char *stacks_describe(void);
+/* Returns " It is at FILE:LINE, in FUNCTION, called from ..." for the thread,
+ * or
+ * "". */
+const char *stacks_describe(const struct thread *thread);
 
 #endif

@@ -12,10 +12,15 @@
 
 #define FIRST_FOLDER "/cwd" /* the working folder at the start */
 
+/* The program's PATH, which is the same on each host. Each name in this folder
+ * stands for the program that loader_search() finds. */
+#define PATH_FOLDER "/raftsim/bin"
+
 struct file { /* an open file or folder, of either type below */
     struct description base;
-    char *path; /* Absolute path by which it was opened. */
-    long inode; /* 0 until files_inode() has cached it. */
+    char *path;       /* Absolute path by which it was opened. */
+    long inode;       /* 0 until files_inode() has cached it. */
+    uint64_t made_ns; /* Only for a file in memory: the time of day, or 0. */
     bool was_opened_to_append;
 
     struct sim_text entries; /* A folder's entries, for getdents64(). */
@@ -38,9 +43,22 @@ long files_truncate(struct description *file, long size);
 long files_fstat(int descriptor, struct stat *status);
 long files_statfs(struct statfs *status);
 
+/* Finds the executable file at the program's `path`, and sets `*real` to the
+ * host's path of it, to be freed. Returns 0, or -errno as execve() does. */
+long paths_find_executable(const char *path, char **real);
+
 /* Maps an absolute path of the program to the host's path, to be freed. Returns
  * NULL if the real file is hidden from the program. */
 char *paths_real(const char *path);
+
+/* Replaces all in the status of a real or synthetic file that depends on the
+ * host. Its mode, size and time of modification stay, because runtimes compare
+ * them with their caches. */
+void paths_hide_host(struct stat *status);
+
+/* Returns whether the host's `path` leads into /proc or /sys by a detour, as
+ * the link /etc/mtab does. */
+bool paths_leads_to_host(const char *path);
 
 /* Appends a synthetic file's content. Returns false for any other path. */
 bool synthetic_file_text(const char *path, struct sim_text *text);

@@ -34,6 +34,7 @@ struct linux_machine {
     int process;          /* Result of getpid(). */
     bool is_go;           /* The program has the runtime of Go. */
     bool is_starting;     /* In the node's start-up: no random pauses. */
+    bool imitates_6;      /* The run is of machine version 6 or less. */
     uint64_t now_ns;      /* Time of the monotonic clock. */
     uint64_t day_ns;      /* Offset of the time of day from that clock. */
     uint64_t timeout_ns;  /* Lower bound of the timeout in the settings. */
@@ -42,12 +43,14 @@ struct linux_machine {
     struct sim_prng random;     /* Source of the program's random bytes. */
     struct sim_prng schedule;   /* Source of the scheduler's choices. */
     const char *program_path;   /* The executable, on the host. */
+    char *const *arguments;     /* Its command, which ends with NULL. */
     const char *inside_path;    /* The preloaded library that reports locks. */
 };
 
 extern struct linux_machine machine;
 
 struct description;
+struct thread;
 
 /* All calls from linux/ to the layers above it. Each has to be set before the
  * program runs, and is called in the program's current thread. */
@@ -55,6 +58,9 @@ struct hooks {
     void (*exit)(int status); /* The program exits. Does not return. */
     /* A signal kills it at the code address `fault` (or 0). Never returns. */
     void (*kill)(int signal, uintptr_t fault);
+
+    /* The program starts a child process. Does not return. */
+    void (*refuse_child)(void);
 
     /* A TCP socket connects to this port of the loopback address. Returns true
      * if the kit itself serves the port, and has taken over the socket. */
@@ -65,7 +71,7 @@ struct hooks {
     void (*note_io)(const char *what, uint32_t to, const char *path);
 
     /* Returns a sentence with the thread's source lines, or "". */
-    const char *(*describe_stack)(void);
+    const char *(*describe_stack)(const struct thread *thread);
 
     /* raftsim has found the thread hanging. Prints its stack, and exits. */
     void (*dump_stack)(void);

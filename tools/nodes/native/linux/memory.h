@@ -8,7 +8,7 @@
 
 #include "tools/nodes/native/linux/descriptors.h"
 
-/* Returns the start of `size` bytes of address space that were never used. */
+/* Returns the start of `size` bytes of address space that are not in use. */
 uintptr_t memory_reserve(size_t size);
 
 /* Returns a hash of all that the program can have stored in its memory. */
@@ -23,6 +23,9 @@ void memory_write_back(void);
  * resized to `offset` bytes, and `data` is NULL. */
 void memory_note_change(const struct description *file, long offset,
                         const void *data, size_t size);
+
+/* Removes all of the program's memory, after it has written its maps back. */
+void memory_unmap_all(void);
 
 /* In a fork, replaces the program's writable shared maps by copies, so that its
  * stores do not reach the parent. Returns false if that fails. */

@@ -24,6 +24,9 @@
 #define KERNEL_OPEN_FLAGS                                                      \
     (O_ACCMODE | O_CREAT | O_EXCL | O_TRUNC | O_APPEND | O_SYNC | O_DIRECTORY)
 
+/* This is the longest path that fits into the first buffer of os.Readlink(). */
+#define GO_PATH_BYTES 127u
+
 /* A path in two forms: as raftsim's kernel takes it, and absolute. */
 struct resolved {
     int folder;       /* The kernel's descriptor of a folder, or -1. */
@@ -83,7 +86,8 @@ static bool stat_real(const struct resolved *resolved, struct stat *status)
 {
     char *real = paths_real(resolved->absolute);
     bool is_there = real != NULL && stat(real, status) == 0 &&
-                    (S_ISREG(status->st_mode) || S_ISDIR(status->st_mode));
+                    (S_ISREG(status->st_mode) || S_ISDIR(status->st_mode)) &&
+                    (machine.imitates_6 || !paths_leads_to_host(real));
     free(real);
     /* Other processes change a real folder. */
     if (is_there && S_ISDIR(status->st_mode)) {
@@ -93,6 +97,9 @@ static bool stat_real(const struct resolved *resolved, struct stat *status)
                                 .st_nlink = 1,
                                 .st_size = PAGE_BYTES,
                                 .st_blksize = PAGE_BYTES};
+    }
+    if (is_there && !machine.imitates_6) {
+        paths_hide_host(status);
     }
     if (is_there && S_ISREG(status->st_mode) &&
         !was_seen_real(resolved->absolute)) {
@@ -168,6 +175,7 @@ static long open_host_or_synthetic(const struct resolved *resolved, int flags)
 {
     struct stat status;
     int real = synthetic_memfd(resolved);
+    uint64_t made_ns = real >= 0 ? machine.now_ns + machine.day_ns : 0;
     if (real < 0 && !stat_real(resolved, &status)) {
         return -ENOENT;
     }
@@ -188,6 +196,7 @@ static long open_host_or_synthetic(const struct resolved *resolved, int flags)
     }
     struct description *file = new_description(&real_type, resolved, flags);
     file->number = real;
+    ((struct file *)file)->made_ns = made_ns;
     return descriptors_add(file, flags);
 }
 
@@ -256,13 +265,14 @@ SYSCALL(openat, int folder, const char *path, int flags)
 /* It is not on the simulated disk, so no fault strikes it. */
 SYSCALL(memfd_create, const char *name, unsigned flags)
 {
-    int real = memfd_create(name, MFD_CLOEXEC);
+    int real = memfd_create(name, MFD_CLOEXEC | (flags & MFD_ALLOW_SEALING));
     if (real < 0) {
         return -errno;
     }
     struct description *file =
         description_new(&real_type, sizeof(struct file), O_RDWR);
     file->number = real;
+    ((struct file *)file)->made_ns = machine.now_ns + machine.day_ns;
     return descriptors_add(file, (flags & MFD_CLOEXEC) != 0 ? O_CLOEXEC : 0);
 }
 
@@ -281,6 +291,30 @@ static long stat_path(const struct resolved *resolved, struct stat *status)
         return close(real);
     }
     return error == -ENOENT && stat_real(resolved, status) ? 0 : error;
+}
+
+long paths_find_executable(const char *path, char **real)
+{
+    struct resolved resolved;
+    struct stat status;
+    long error = resolve(AT_FDCWD, path, &resolved);
+    if (error == 0 && !is_system_path(&resolved) &&
+        files_stat(resolved.folder, resolved.name, &status) == 0 &&
+        S_ISREG(status.st_mode)) {
+        kit_refuse("execve() of %s, which is on the simulated disk. For a "
+                   "script, name its interpreter first",
+                   path);
+    }
+    if (error != 0 || !stat_real(&resolved, &status)) {
+        return error != 0 ? error : -ENOENT;
+    }
+    if (!S_ISREG(status.st_mode) || (status.st_mode & 0111) == 0) {
+        return -EACCES;
+    }
+    char *link = paths_real(resolved.absolute);
+    *real = realpath(link, NULL);
+    free(link);
+    return *real != NULL ? 0 : -ENOENT;
 }
 
 /* A real link counts as what it leads to. */
@@ -317,15 +351,28 @@ SYSCALL(inotify_add_watch, int descriptor, const char *path)
 }
 SYSCALL_RETURNS(inotify_rm_watch, 0);
 
+/* In Go, the length of this path moves the garbage collections, and so the
+ * whole run. Leading slashes give it the same length on each host. */
+static size_t read_own_path(char *target, size_t room)
+{
+    size_t size = strlen(machine.program_path);
+    size_t whole = machine.is_go && !machine.imitates_6
+                       ? sim_max(size, GO_PATH_BYTES)
+                       : size;
+    size_t n_slashes = sim_min(whole - size, room);
+    memset(target, '/', n_slashes);
+    memcpy(target + n_slashes, machine.program_path,
+           sim_min(size, room - n_slashes));
+    return sim_min(whole, room);
+}
+
 SYSCALL(readlinkat, int folder, const char *path, char *target, int room)
 {
     struct resolved resolved;
     struct stat status;
     long error = room <= 0 ? -EINVAL : resolve(folder, path, &resolved);
     if (error == 0 && strcmp(resolved.absolute, "/proc/self/exe") == 0) {
-        size_t size = sim_min(strlen(machine.program_path), (size_t)room);
-        memcpy(target, machine.program_path, size);
-        return (long)size;
+        return (long)read_own_path(target, (size_t)room);
     }
     error = error != 0 ? error : stat_path(&resolved, &status);
     return error != 0 ? error : -EINVAL;

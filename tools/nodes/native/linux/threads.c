@@ -35,6 +35,7 @@
 #define USER_CODE_SEGMENT 0x33
 
 struct thread *current;
+uint64_t shared_signals;
 uintptr_t kit_tls;
 
 static struct {
@@ -102,11 +103,16 @@ void threads_yield(void)
     threads__switch(&current->stack_pointer, threads.stack_pointer);
 }
 
+void threads_end(void)
+{
+    current->wait = HAS_ENDED;
+    threads_yield();
+}
+
 static void begin_thread(void)
 {
     current->function(current->argument);
-    current->wait = HAS_ENDED;
-    threads_yield();
+    threads_end();
 }
 
 struct thread *threads_start(void (*function)(void *argument), void *argument)
@@ -266,7 +272,7 @@ struct thread *threads_find(int id)
     return NULL;
 }
 
-const struct thread *threads_at(size_t index)
+struct thread *threads_at(size_t index)
 {
     return index < threads.count ? threads.all[index] : NULL;
 }
@@ -305,6 +311,7 @@ bool threads_wait(enum wait wait, uint64_t until_ns)
     current->until_ns = until_ns;
     current->call_ns = sim_max(until_ns, machine.now_ns + threads_tick_ns());
     current->polls = 0;
+    current->busy_ns = 0;
     threads_yield();
     return machine.now_ns < until_ns;
 }
@@ -336,6 +343,9 @@ void threads_poll(void)
 {
     assert(current != NULL);
     if (++current->polls > BUSY_POLLS) {
+        if (current->busy_ns == 0) {
+            current->busy_ns = machine.now_ns;
+        }
         current->wait = SPINS;
         current->until_ns = current->call_ns =
             machine.now_ns + threads_tick_ns();
@@ -379,7 +389,7 @@ void threads_halt(void)
 {
     for (size_t i = 0; i < threads.count; i++) {
         struct thread *thread = threads.all[i];
-        if (thread->context != NULL || thread->tls != 0) {
+        if (threads_is_of_program(thread)) {
             thread->wait = IS_PAUSED;
             thread->until_ns = thread->call_ns = NEVER;
         }

@@ -42,6 +42,7 @@ struct thread {
     stack_t signal_stack;  /* from sigaltstack(); its size is 0 without one */
     char name[16];         /* from prctl(PR_SET_NAME) */
     int *clear_tid; /* zeroed and woken as a futex when the thread ends */
+    bool must_end;  /* Another thread has called execve(). */
 
     /* The rest is for the scheduler. */
     void *stack, *stack_pointer; /* its stack in the kit, and its saved SP */
@@ -51,6 +52,7 @@ struct thread {
     const int *futex;    /* the int that it waits on; NULL once woken */
     unsigned futex_bits; /* the mask of FUTEX_WAIT_BITSET */
     uint32_t polls;      /* calls of threads_poll() since its last wait */
+    uint64_t busy_ns;    /* since when it is in a busy loop, or 0 */
     uintptr_t creator;   /* the parent's stack pointer at clone() */
     uint64_t no_pause_until_ns;       /* no random pause before this time */
     void (*function)(void *argument); /* what the thread runs */
@@ -59,6 +61,10 @@ struct thread {
 
 /* The thread that runs, or NULL in the scheduler. */
 extern struct thread *current;
+
+/* The signals that are pending for the process, because each thread blocked
+ * them when they were sent. */
+extern uint64_t shared_signals;
 
 /* The kit's own value of the register FS. */
 extern uintptr_t kit_tls;
@@ -75,10 +81,17 @@ static inline uintptr_t exchange_tls(uintptr_t tls)
     return before;
 }
 
+/* Returns whether the thread is the program's, and not one of the kit's. */
+static inline bool threads_is_of_program(const struct thread *thread)
+{
+    return thread->context != NULL || thread->tls != 0;
+}
+
 /* Returns the mask of the thread's due signals: pending, and not blocked. */
 static inline uint64_t threads_due_signals(const struct thread *thread)
 {
-    return thread->pending_signals & ~thread->blocked_signals;
+    uint64_t shared = threads_is_of_program(thread) ? shared_signals : 0;
+    return (thread->pending_signals | shared) & ~thread->blocked_signals;
 }
 
 void threads_begin(void); /* initializes the scheduler from the seed */
@@ -115,6 +128,9 @@ long threads_wake_futex(const int *futex, int limit, unsigned bits);
 
 /* Lets the scheduler choose again. */
 void threads_yield(void);
+
+/* Ends this thread, and so does not return. */
+void threads_end(void);
 
 /* Counts a read of the clock, or a failed attempt, to notice a busy loop. */
 void threads_poll(void);
@@ -157,7 +173,7 @@ stack_t threads_signal_stack(void);
 struct thread *threads_find(int id);
 
 /* Returns the thread at this index from 0 on, or NULL after the last. */
-const struct thread *threads_at(size_t index);
+struct thread *threads_at(size_t index);
 size_t threads_count(void);
 
 /* Returns the id that the next thread gets. Ids count up by one. */

@@ -110,7 +110,7 @@ static void handle_kit_fault(const siginfo_t *info, greg_t *registers)
         "the native kit has faulted at the address %p, in the system call "
         "%s. If the program has passed that address, Linux gives EFAULT.%s",
         info->si_addr, syscalls_name(trap.number),
-        is_in_call ? hooks.describe_stack() : "");
+        is_in_call ? hooks.describe_stack(current) : "");
 }
 
 static void handle_signal(siginfo_t *info, ucontext_t *context, uintptr_t tls)
@@ -134,7 +134,7 @@ static void handle_signal(siginfo_t *info, ucontext_t *context, uintptr_t tls)
     if (info->si_signo == SIGSYS) {
         handle_syscall(info->si_syscall, context);
     } else if (info->si_code != SI_KERNEL || !emulate_rdtsc(registers)) {
-        signals_deliver(info, context);
+        signals_deliver_fault(info, context);
     }
     if (hooks.enter_program != NULL) {
         hooks.enter_program(context);
