@@ -66,6 +66,21 @@ A restart that drops what was synced is not told so.
   $ told explain power.json --node threaded.py; unwrap <out | pick -o 'replied before|restarted without committed entry'
   restarted without committed entry
 
+## A file that was synced is not blamed for the loss of another (all)
+
+The vote has a file of its own, and so has the snapshot. One of them is renamed without a sync.
+
+  $ cp ../tests/python/checking{,_raft}.py .
+  $ unsynced() {
+  >   sed "s/^    write(\"new\", \"wb\", value)/    if path == \"$1\": return open(\"new\", \"wb\", 0).write(record(value)), os.replace(\"new\", path)\n&/" \
+  >     ../tests/python/checking_raft.py >checking_raft.py
+  >   told explain "${@:2}" --node checking.py; unwrap <out | pick -o '(That reply|renames a file)[^:]*'
+  > }
+  $ power lost '[2, 3]'; unsynced vote power.json
+  That reply does not wait for a sync of this write to new, which becomes vote
+  $ unsynced snapshot test/unsynced --portable --seed 1
+  renames a file that it never syncs. It writes to new, which becomes snapshot
+
 ## A snapshot with the wrong term is unsafe, and its sender is named (all)
 
   $ sed -i 's/self.log = Log(before, term)/self.log = Log(before, term + 1)/' compacting_raft.py

@@ -123,6 +123,23 @@ The file that was written last is foreseen, but not while the disk is full.
   node 1 ready [0, 65536, 5, 2] [1, 0]
   node 1 timer None None
 
+A program can ask for a prediction, and gets one with each datagram that waits.
+
+  $ asks='
+  > if kind == "start":
+  >     call("bind", call("socket", 2)[0], 80)
+  >     answer["deadline_us"] = 200000
+  > if kind == "timer" and me == 1:
+  >     say(call("foresee", 0))
+  >     post("send", 0, b"a", 2, 80)
+  > if kind == "ready" and me == 2 and got["ready"][1] & 1:
+  >     say(got["datagrams"][2:])
+  >     post("read", 0, 1)'
+  $ story '"nodes": 2'; echo "$asks" | run | pick '^node [12] .\[?[0-9'"'"']|^AS EXPECTED'
+  node 1 [65507]
+  node 2 ['61', 1, 80]
+  AS EXPECTED
+
 A program must not miss an error.
 
   $ story '"nodes": 1'; echo 'kind == "timer" and post("close", 7); answer["deadline_us"] = 1000' | run | pick -o 'did not wait.*'

@@ -295,6 +295,9 @@ It is a violation if the log stays like that.
   node 1: the program was killed by SIGABRT: terminate called after throwing
   FAILED: the program crashed
   [3]
+  $ run idle.json --json | pick -o '"headline":"[^"]*"'
+  "headline":"Node 1 crashed: no log"
+  [3]
   $ crash exit
   my last words
   node 1: the program ended with exit code 7: my last words

@@ -61,6 +61,14 @@ A cut below a limit that the file states is a finding.
   invalid state: it was given a command of 78 characters, but its entry has only the first 63
   [3]
 
+## A mistake in another request is not taken for a limit (all)
+
+  $ sed 's|"read": {|"delete": {"request": "PUT /keys/{key}", "body": "", "ok": "299 *"}, &|' \
+  >   ../build/tests/nodes/native/black_box.json >mine.json
+  $ run test/long-logs --portable | unwrap | pick -o 'no delete has been answered with OK|characters works'
+  no delete has been answered with OK
+  [2]
+
 ## What is unsafe is reported, whatever limit the Raft has (all)
 
   $ floor with_state 'forgotten_vote page_buffer' | pick -o '^\[1\] [A-Z]+'

@@ -9,6 +9,29 @@ it; its arguments choose variants and plant defects.
   $ check() { run "$1" --json "${@:2}" | grep -Eo '"check":"[^"]*"|"verdict":"as_expected"' | sed -n 1p; }
   $ power='"faults": [{"at": "700ms", "crash": "all", "for": "50ms", "unfinished_writes": "lost"}]'
 
+## A node that is no voter campaigns and leads without a vote for itself (all)
+
+Node 1 has stored its own demotion, grants node 2 its only vote, and is elected by nodes 3 and 4.
+
+  $ scenario '"nodes": 4, "workload": {"clients": 0}, "network": {"delay": "5ms"},
+  >   "faults": [{"at": "0s", "clock": {"nodes": 1, "jump": "400ms"}}, {"at": "1s", "crash": [3, 4], "for": "70ms"},
+  >     {"at": "1001ms", "demote": 1}, {"at": "1050ms", "crash": 1, "for": "10ms"},
+  >     {"at": "1071ms", "cut": {"from": 2, "to": [3, 4]}, "for": "100ms"},
+  >     {"at": "1090ms", "clock": {"nodes": [1, 2], "jump": "400ms"}}]' | sed '1s/1s/2s/' >x.json
+  $ abstains() {
+  >   sed "s/= self.term + 1, self.id, None/= self.term + 1, 0 if $1 else self.id, None/" ../tests/nodes/complete.py >mine.py
+  >   complete="'$python' -S mine.py" check "$2" --rules
+  > }
+  $ for variant in no-vote raftsim; do abstains 'self.id not in self.voters' $variant; done
+  "verdict":"as_expected"
+  "verdict":"as_expected"
+
+A voter that does the same is still accused.
+
+  $ abstains True raftsim
+  "check":"durable_before_acknowledged.vote_not_durable"
+  [1]
+
 ## It passes the first run of every topic that it has (long)
 
   $ raftsim test --node "$complete files leases" --runs 44 -j 1 -qv --rules | pick -o '^[a-z0-9-]+ passed|^[A-Z]+: 44 runs'

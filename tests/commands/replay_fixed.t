@@ -50,6 +50,26 @@ It is undecided without a search, with a rule that cannot be checked, or with a 
   $ raftsim merge r.json | pick -o 'undecided: its check is off|: fixed'
   undecided: its check is off
 
+## A node that declares its defect has not fixed it (all)
+
+  $ [ -z "$(left_out platform)$(left_out native)" ] || exit 80
+  $ export XDG_CACHE_HOME=$PWD/.cache RAFTSIM_NODES=$PWD/../build/tests/nodes
+  $ ln -s ../build/tests/nodes/native/server .
+  $ sed 's/{nodes}/& stale_read/' ../build/tests/nodes/native/black_box.json >stale.json
+  $ raftsim run test/churn-reads --portable --node stale.json --seeds 1..20 --until-failure --failures f >/dev/null
+  [1]
+  $ sed -i 's/"protocol"/"stale_reads": true, &/' stale.json
+  $ declared() { raftsim replay f --node stale.json --strict | pick -o '^(FIXED|UNDECIDED)[^(]*[a-z]'; }
+  $ declared
+  UNDECIDED: the node now has an exemption from the check
+  [1]
+
+A file of an earlier release does not say whether the node had the exemption.
+
+  $ sed -i '/"checked_fully"/d' f/*.json; declared
+  UNDECIDED: the run is the same, so only its check has changed
+  [1]
+
 ## A true fix is fixed, although the Raft still deviates from another rule (all)
 
 A candidate ignores the term in a refusal, which does no harm.

@@ -37,6 +37,18 @@ It crashes then with ERROR if FAILS divides its seed. `rate` gives a saved failu
   "evidence":"run"
   "runs":120
 
+It is as long with several workers, and finds the same seed first.
+
+  $ answer --jobs 3
+  FIXED: its scenario no longer fails
+  in 120 runs
+  $ for jobs in 1 3; do FAILS=7 replay --jobs $jobs --json | members state runs; done
+  "state":"still_failing"
+  "runs":3
+  "state":"still_failing"
+  "runs":3
+  [3]
+
 ## A rate shows nothing if it is too low, or was measured under other conditions
 
   $ rate 2 2; answer --search 30

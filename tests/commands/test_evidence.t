@@ -180,3 +180,14 @@ The node notes what has been printed when it is started for shrinking, whose fol
   $ raftsim help example-node >my_node.py
   $ node='--node my_node.py'; repeats $node --runs 1 --stop-after 1
   raftsim run test/figure-8 --seed 3 --node my_node.py --portable
+
+## A required scenario that misses its point is retried, and then named as not tested (all)
+
+  $ missed() { raftsim test --runs required "$@" --json r.json >out 2>/dev/null; pick -o '"missed_points":[^]]*.|"verdict":"[a-z]*"' <r.json; }
+  $ missed
+  "verdict":"passed"
+  $ missed --set 'snapshots={every: 5, keep: 100000}'
+  "verdict":"passed"
+  "missed_points":["busy-snapshots","slow-install"]
+  $ unwrap <out | pick -o 'Not tested, because no run got there: [^;]*'
+  Not tested, because no run got there: the install of a snapshot in test/busy-snapshots

@@ -547,11 +547,12 @@ Test(missed_causes, a_leader_that_gets_commands_is_not_said_to_get_none)
     EXPECT_CASES(cases);
 }
 
-/* After a second, campaigns have no rounds, as if messages were opaque. */
+/* The campaigns of node 3 have no rounds, as if its messages were opaque. */
 static void send_no_vote_requests(struct broken_node *self,
                                   const struct sim_input *input)
 {
-    for (size_t i = self->count; input->now_us > 1000000 && i-- > 0;) {
+    (void)input;
+    for (size_t i = self->count; self->id == 3 && i-- > 0;) {
         struct raft_message message;
         if (broken__says(&self->items[i], RAFT_MESSAGE_VOTE_REQUEST,
                          &message)) {

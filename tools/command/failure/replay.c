@@ -105,7 +105,10 @@ static const char *lack_of_evidence(const struct artifact *artifact,
         artifact_exemption(&artifact->failure, type) != NULL) {
         return "UNDECIDED: the node now has an exemption from the check";
     }
-    if (replay->same_hash) {
+    /* Only an edit of the file can mend what its own scenario expects. */
+    bool is_of_scenario = artifact->failure.type == FAILURE_EXPECTATION &&
+                          artifact->failure.rule[0] == '\0';
+    if (replay->same_hash && !is_of_scenario) {
         return "UNDECIDED: the run is the same, so only its check has changed";
     }
     for (uint32_t i = 0; i < sim_property_count(); i++) {

@@ -68,8 +68,7 @@ const struct test_topic test_topics[] = {
     {.name = "partitions",
      .about = "The network splits, so logs diverge and have to be repaired.",
      SCENARIOS({"partitions", FOR(TRUNCATION), TWICE, REPLACED},
-               {"leads-again", FOR(LATE_ANSWER), ON(5), .seeds = 3, EARLY,
-                WITH_STATE},
+               {"leads-again", FOR(LATE_ANSWER), ON(5), EARLY, WITH_STATE},
                {"long-logs", FOR(TRUNCATION), ON(3), EARLY})},
     {.name = "figure-8",
      .about = "An entry of an old term reaches a majority, as in Figure 8 of "
