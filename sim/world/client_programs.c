@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "sim/base/numbers.h"
+#include "sim/kernel/machine_numbers.h"
 #include "sim/world/cluster_internal.h"
 
 /* These bits in the `b` of a SIM_QUEUE_KERNEL say that the rest of it is not a
@@ -358,7 +359,8 @@ const char *sim_client_programs_gap(const struct sim_cluster *cluster)
 
 void client_programs__new(struct sim_cluster *cluster, uint64_t seed)
 {
-    uint32_t count = cluster->traits.n_client_programs * cluster->n;
+    uint32_t count =
+        sim_client_machines(cluster->traits.n_client_programs, cluster->n);
     if (count == 0) {
         return;
     }
@@ -368,14 +370,16 @@ void client_programs__new(struct sim_cluster *cluster, uint64_t seed)
     all->count = count;
     for (uint32_t i = 0; i < count; i++) {
         struct client_machine *machine = &all->machines[i];
-        uint32_t index = i / cluster->n;
-        uint32_t node = i % cluster->n + 1;
-        bool is_hook = (cluster->type->program->hooks >> index & 1u) != 0;
+        uint32_t number = cluster->n + 1 + i;
+        uint32_t program = sim_program_at(number, cluster->n);
+        uint32_t node = sim_node_at(number, cluster->n);
+        bool is_hook =
+            (cluster->type->program->hooks >> (program - 1) & 1u) != 0;
         *machine = (struct client_machine){
-            .number = cluster->n + 1 + i,
-            .program = index + 1,
+            .number = number,
+            .program = program,
             .hook_of = is_hook ? node : SIM_NONE,
-            .seeds = sim_prng_stream(seed, SIM_STREAM_NODE, node, 1 + index),
+            .seeds = sim_prng_stream(seed, SIM_STREAM_NODE, node, program),
             .wake_us = SIM_NEVER};
         if (is_hook || node == 1) {
             machine->kernel =

@@ -3,6 +3,7 @@
 #include <stdint.h>
 
 #include "sim/check/checker.h"
+#include "sim/kernel/machine_numbers.h"
 #include "sim/world/cluster_internal.h"
 
 /* A sync's id on the disk is this plus its ticket, the kernel's own id. */
@@ -120,7 +121,8 @@ void cluster__add_kernels(struct sim_cluster *cluster)
         .second_us = sim_cluster_second_us(cluster),
         .has_scratch_files = cluster->traits.has_scratch_files,
         .fsync_keeps_names = cluster->scenario->fsync_keeps_names,
-        .n_clients = cluster->traits.n_client_programs * cluster->n,
+        .n_clients =
+            sim_client_machines(cluster->traits.n_client_programs, cluster->n),
         .now_us = now_us,
         .post = post_packet,
         .is_linked = is_linked,

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "sim/base/numbers.h"
+#include "sim/kernel/machine_numbers.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/program/cost.h"
@@ -67,7 +68,7 @@ static struct sim_node *create_node(const struct sim_node_options *options,
     node->program = program__latest;
     node->options = *options;
     node->child.node = options->id;
-    node->child.client_program = (options->id - 1) / options->n_nodes;
+    node->child.client_program = sim_program_at(options->id, options->n_nodes);
     node->child.memory_mib =
         (unsigned)sim_min(program__latest->memory_mib, UINT32_MAX);
     node->child.prints_stack = program__latest->declared.prints_stack;

@@ -9,6 +9,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "sim/kernel/machine_numbers.h"
 #include "tools/nodes/native/client/admin.h"
 #include "tools/nodes/native/client/clients.h"
 #include "tools/nodes/native/client/forming.h"
@@ -88,7 +89,7 @@ static char **environment(void)
     *next++ = programs_own() == NULL
                   ? sim_format("RAFTSIM_NODE=%u", machine.node)
                   : sim_format("RAFTSIM_PROGRAM=%u",
-                               (machine.node - 1) / machine.nodes);
+                               sim_program_at(machine.node, machine.nodes));
     *next++ = sim_strdup("HOME=/cwd");
     /* A short incarnation has a small heap, which Go would collect again and
      * again. */

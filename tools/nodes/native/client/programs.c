@@ -6,6 +6,7 @@
 
 #include "sim/base/json_write.h"
 #include "sim/base/text.h"
+#include "sim/kernel/machine_numbers.h"
 #include "sim/random/prng.h"
 #include "tools/nodes/native/client/forming.h"
 #include "tools/nodes/native/common/output.h"
@@ -38,7 +39,7 @@ const struct sim_server_program *programs_own(void)
 {
     return machine.node > machine.nodes
                ? &programs_of_run()
-                      .items[(machine.node - 1) / machine.nodes - 1]
+                      .items[sim_program_at(machine.node, machine.nodes) - 1]
                : NULL;
 }
 
@@ -46,14 +47,16 @@ uint32_t programs_choose_node(void)
 {
     if (programs_own() == NULL || programs_own()->after_start ||
         source.formed_into != NULL) {
-        return (machine.node - 1) % machine.nodes + 1;
+        return sim_node_at(machine.node, machine.nodes);
     }
     return 1 + (uint32_t)sim_prng_below(&machine.random, machine.nodes);
 }
 
 void programs_add_addresses(void)
 {
-    for (uint32_t i = 1; i <= programs_of_run().n_items * machine.nodes; i++) {
+    uint32_t count =
+        sim_client_machines(programs_of_run().n_items, machine.nodes);
+    for (uint32_t i = 1; i <= count; i++) {
         addresses_add(machine.nodes + i,
                       sim_phrase("10.98.%u.%u", i / 250, 1 + i % 250).text, 1);
     }

@@ -1,7 +1,5 @@
 /* Runs one of the user's client programs in place of the server, on a machine
- * whose number is above those of the nodes. With N nodes, the program at index
- * P of the list has the machines from (P + 1) * N + 1 on: one for each node if
- * it runs after that node's starts, and otherwise only the first. */
+ * whose number is above those of the nodes (sim/kernel/machine_numbers.h). */
 #ifndef NATIVE_PROGRAMS_H
 #define NATIVE_PROGRAMS_H
 

@@ -9,6 +9,7 @@
 
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
+#include "sim/kernel/machine_numbers.h"
 #include "tools/nodes/native/linux/bytes.h"
 #include "tools/nodes/native/linux/descriptors.h"
 #include "tools/nodes/native/linux/process.h"
@@ -42,7 +43,7 @@ static void show(const char *text, size_t size)
             bool is_node = machine.node <= machine.nodes;
             sim_text_add(&shown, "%s %u: ", is_node ? "node" : "program",
                          is_node ? machine.node
-                                 : (machine.node - 1) / machine.nodes);
+                                 : sim_program_at(machine.node, machine.nodes));
         }
         bytes_add(&shown, text + i, 1);
         console.is_in_line = text[i] != '\n';
