@@ -5,9 +5,11 @@
 #include <stdlib.h>
 
 #include "sim/base/event_queue.h"
+#include "sim/base/numbers.h"
 #include "sim/check/checker.h"
 #include "sim/clients/clients.h"
 #include "sim/trace/records.h"
+#include "sim/world/client_programs.h"
 
 /* The probe asks again at most this often because leaders changed. */
 #define MAX_REPEATS 10u
@@ -20,6 +22,17 @@ static struct sim_trace_moment now(const struct sim_progress *progress)
 {
     return (struct sim_trace_moment){progress->cluster->step,
                                      progress->cluster->now_us};
+}
+
+/* Returns whether a client program has written in this wait. A write at its
+ * very beginning may have been committed before. */
+static bool has_new_success(const struct sim_progress *progress)
+{
+    const struct sim_scenario *scenario = progress->cluster->scenario;
+    return sim_client_programs_wrote(
+        progress->cluster,
+        progress->since_us + sim_min(scenario->raft.election_timeout_max_us,
+                                     scenario->expect.progress_within_us / 4));
 }
 
 uint64_t sim_progress_waited_us(const struct sim_progress *progress)
@@ -71,8 +84,9 @@ static void reach(struct sim_progress *progress)
 {
     stop_waiting(progress);
     sim_cluster_note_progress(progress->cluster);
-    if (progress->cluster->checker != NULL &&
-        !progress->cluster->traits.lacks_service) {
+    progress->is_unproved =
+        progress->cluster->traits.lacks_service && !has_new_success(progress);
+    if (progress->cluster->checker != NULL && !progress->is_unproved) {
         sim_checker_progress(progress->cluster->checker, true, NULL);
     }
 }
@@ -155,16 +169,37 @@ static uint64_t index_to_reach(const struct sim_cluster *cluster)
     return index;
 }
 
-/* Without a service there is no probe, and a wait only lets some time pass. */
+/* Without a service, the writes of client programs stand in for the probe. If
+ * they cannot be seen, a wait only lets some time pass. */
 static bool is_probe_done(const struct sim_progress *progress)
 {
     const struct sim_cluster *cluster = progress->cluster;
     if (!cluster->traits.lacks_service) {
         return sim_clients_probe_done(progress->clients);
     }
-    return progress->is_late ||
-           cluster->now_us - progress->since_us >=
-               2 * cluster->scenario->raft.election_timeout_max_us;
+    bool has_rested = progress->is_late ||
+                      cluster->now_us - progress->since_us >=
+                          2 * cluster->scenario->raft.election_timeout_max_us;
+    return has_rested && (has_new_success(progress) ||
+                          !sim_client_programs_may_write(cluster));
+}
+
+/* Returns whether the wait lacks a write only because client programs may not
+ * have tried enough in its second half. */
+static bool lacks_attempts(const struct sim_progress *progress)
+{
+    const struct sim_cluster *cluster = progress->cluster;
+    struct sim_set working = {{0}};
+    if (!cluster->traits.lacks_service || progress->committed) {
+        return false;
+    }
+    for (uint32_t node = 1; node <= cluster->n; node++) {
+        if (has_to_follow(progress, node)) {
+            sim_set_add(&working, node);
+        }
+    }
+    return !sim_client_programs_were_refused(
+        cluster, &working, (progress->since_us + cluster->now_us) / 2);
 }
 
 /* A node holds the end up if it has exited `exits` times or more. */
@@ -408,7 +443,9 @@ static void find_missing(const struct sim_progress *progress,
         if (cluster->leader != SIM_NONE) {
             sim_text_add(text, "node %u leads, but ", cluster->leader);
         }
-        sim_text_put(text, cluster->traits.serves_writes
+        sim_text_put(text, cluster->traits.lacks_service
+                               ? "no new write of a client program succeeded"
+                           : cluster->traits.serves_writes
                                ? "no new write was answered with OK"
                                : "no new command was committed");
     } else if (straggler != SIM_NONE) {
@@ -562,6 +599,10 @@ void sim_progress_deadline(struct sim_progress *progress, uint64_t number)
     if (is_waiting(progress, number) && has_to_begin_anew(progress)) {
         call_off(progress);
         begin(progress);
+    }
+    if (is_waiting(progress, number) && lacks_attempts(progress)) {
+        progress->committed = true;
+        look_for_end(progress, ENDLESS_EXITS);
     }
     /* Fewer nodes may have to follow now, and a late exit does not count. */
     if (is_waiting(progress, number) &&

@@ -67,6 +67,7 @@ struct sim_progress {
     bool is_last_due;      /* sim_progress_end() has asked for the last wait. */
     uint64_t n_overloaded; /* Waits without a result because of the load. */
     uint64_t backlog;      /* Uncommitted entries after the last such wait. */
+    bool is_unproved; /* The last wait ended without a write that was seen. */
     struct sim_symptom missed; /* The first failure of liveness, or all zero. */
 };
 

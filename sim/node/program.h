@@ -174,10 +174,15 @@ struct sim_program_start {
 struct sim_client_step {
     uint64_t wake_us;  /* When it needs its next step, in virtual time. */
     uint64_t clock_us; /* Its clock, which each reading moves ahead a little. */
-    bool has_exited;   /* The fields below are set only if it has. */
+    /* How it reports a success: by a line with a pattern, or in a history. */
+    bool has_pattern, has_history;
+    uint64_t writes, reads; /* Those that have succeeded since its start. */
+    bool is_prompt;  /* It has reported its latest write without delay. */
+    bool has_exited; /* The fields below are set only if it has. */
     uint32_t exit_code;
     bool restarts; /* The exit is no finding, and the program starts again. */
     const char *last_line, *last_lines; /* The end of what it has printed. */
+    const char *tried;   /* Its first peers, as " IP:PORT, IP:PORT", or "". */
     const char *history; /* The operations that it has printed, or "". */
 };
 
@@ -222,6 +227,7 @@ struct sim_program {
      * the nodes. Bit i of `hooks`: program i runs after each start of a node.
      */
     uint32_t n_client_programs, hooks;
+    bool reports_successes; /* One of them says which operations worked. */
 
     /* Starts an incarnation, directly after create(). Returns true if the node
      * has recovered its own data; `*found` then has it, from index 1 on. */

@@ -32,6 +32,7 @@ static struct sim_traits traits_of_program(const struct sim_node_type *type)
         .lacks_service = program->hides_commits && !program->serves_writes,
         .has_testers = program->n_client_programs >
                        (uint32_t)__builtin_popcount(program->hooks),
+        .reports_successes = program->reports_successes,
         .n_client_programs = program->n_client_programs,
         .has_text_outputs = true,
         .timeouts_us = program->timeouts_us,

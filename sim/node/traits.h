@@ -62,6 +62,7 @@ struct sim_traits {
      * client programs then send it requests, and only they see its progress. */
     bool lacks_service;
     bool has_testers; /* One of its client programs can report a finding. */
+    bool reports_successes;     /* One of those says which operations worked. */
     uint32_t n_client_programs; /* See sim/world/client_programs.h. */
 
     /* Its own shortest plus longest election timeout (450000 for 150..300ms),

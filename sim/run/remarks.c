@@ -140,6 +140,13 @@ static void remark_scenario(const struct sim_scenario *scenario,
     sim_remarks_clear(&shown);
 }
 
+const char *sim_simulation_idle_program(struct sim_simulation *simulation)
+{
+    return sim_client_programs_are_idle(simulation->cluster)
+               ? sim_client_programs_gap(simulation->cluster)
+               : NULL;
+}
+
 void sim_simulation_remark(struct sim_simulation *simulation,
                            struct sim_remarks *remarks)
 {
@@ -167,6 +174,19 @@ void sim_simulation_remark(struct sim_simulation *simulation,
     const char *gap = sim_client_programs_gap(simulation->cluster);
     if (simulation->ended && gap != NULL) {
         sim_remarks_add(remarks, SIM_REMARK_NOT_HEARD, "/duration", "%s", gap);
+    } else if (simulation->was_idle &&
+               simulation->cluster->traits.lacks_service) {
+        sim_remarks_add(remarks, SIM_REMARK_NOT_HEARD, "/duration",
+                        "no client program was seen to succeed in this time, "
+                        "so no fault met a cluster that was seen to work; a "
+                        "program has to flush each line");
+    } else if (simulation->result.no_fault_stayed &&
+               simulation__lacks_last_write(simulation)) {
+        sim_remarks_add(remarks, SIM_REMARK_NEVER_STRUCK,
+                        "/expect/despite_faults",
+                        "progress was not checked at the end, because the "
+                        "client programs had exited, did not flush their "
+                        "lines, or did not try to write at each node");
     } else if (simulation->was_idle) {
         sim_remarks_add(remarks, SIM_REMARK_NOT_HEARD, "/duration",
                         "no write was answered with OK in this time, so no "

@@ -429,8 +429,13 @@ static const struct sim_key program_keys[] = {
     {"command", &string, OF_PROGRAM(command), .required = true,
      .text = "`programs` is a list of up to 16 client programs, each on a "
              "machine of its own. This command starts one."},
+    {"success", &string, OF_PROGRAM(success),
+     .text = "A shell pattern for the whole line that it prints and flushes "
+             "after each write that has succeeded, such as `wrote *`. A run "
+             "without such a line does not count, and progress is checked."},
     {"history", &scenario__flag, OF_PROGRAM(history),
-     .text = "`true` if it prints its operations for raftsim to check."},
+     .text = "`true` if it prints its operations for raftsim to check. Those "
+             "with an `end` then count as its successes."},
     {"restart_on_exit", &exit_codes, OF_PROGRAM(restart_on_exit),
      .max = MAX_EXIT_CODE,
      .text = "Exit codes after which it starts again. Any other code but 0 is "
@@ -441,8 +446,29 @@ static const struct sim_key program_keys[] = {
     {0},
 };
 
-static const struct sim_key_type program = {SIM_FORM_OBJECT,
-                                            .keys = program_keys};
+static void check_program(struct scenario_reader *reader,
+                          const struct sim_json_value *value, void *out)
+{
+    const struct sim_server_program *given = out;
+    const struct sim_json_value *success = get(reader, value, "success");
+    if (success != NULL && given->after_start) {
+        sim_json_refuse_key(&reader->json, success,
+                            "a program with \"after_start\" tests nothing; "
+                            "leave this key out");
+    } else if (success != NULL && given->history) {
+        sim_json_refuse_key(&reader->json, success,
+                            "the \"history\" shows the successes already; "
+                            "leave this key out");
+    } else if (given->success != NULL &&
+               given->success[strspn(given->success, "*")] == '\0') {
+        sim_json_refuse(&reader->json, success,
+                        "this pattern cannot tell a success from an error; "
+                        "write words of the line, such as \"wrote *\"");
+    }
+}
+
+static const struct sim_key_type program = {
+    SIM_FORM_OBJECT, .keys = program_keys, .check = check_program};
 static const struct sim_key_type programs = {
     LIST_OF(program, "programs, such as [{\"command\": \"./client\"}]"),
     .array = SIM_ARRAY(struct sim_server_programs, items)};

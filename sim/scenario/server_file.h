@@ -27,8 +27,9 @@ struct sim_server_codes { /* Exit codes of a process. */
 /* A client program: the user's executable, run on a machine of its own. */
 struct sim_server_program {
     const char *command;
-    bool after_start; /* It runs after each start of a node, not once. */
-    bool history;     /* It prints its operations, for raftsim to check. */
+    bool after_start;    /* It runs after each start of a node, not once. */
+    bool history;        /* It prints its operations, for raftsim to check. */
+    const char *success; /* Matches the line that it prints after a write. */
     struct sim_server_codes restart_on_exit; /* These are no finding. */
 };
 

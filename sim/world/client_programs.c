@@ -12,6 +12,10 @@
 #define EVENT_PACKET (UINT64_C(1) << 63) /* The rest is the packet's slot. */
 #define EVENT_WAKE (UINT64_C(1) << 62)   /* The rest is a machine's number. */
 
+/* Failures that this version of the machine has saved replay without the waits
+ * for a success. */
+#define LAST_VERSION_WITHOUT_WAITS 6u
+
 struct client_machine {
     uint32_t number;  /* Its number among the kernels, after those of nodes. */
     uint32_t program; /* Its program's number in the user's list, from 1. */
@@ -23,7 +27,11 @@ struct client_machine {
     uint64_t wake_us;          /* When it next runs by itself, or SIM_NEVER. */
     uint64_t clock_us;         /* Its program's clock, which may be ahead. */
     bool wants_start;          /* The program starts anew at `wake_us`. */
-    bool was_answered;         /* A node has sent data to it. */
+    uint32_t answered_by; /* The last node to send data to it, or SIM_NONE. */
+    bool has_pattern, has_history, is_prompt; /* See struct sim_client_step. */
+    uint64_t writes, reads; /* Successes that its process has reported. */
+    bool has_succeeded;     /* It has reported a success in this run. */
+    char *last_words;       /* Sentences on its last exit, or NULL. */
 };
 
 struct client_programs {
@@ -32,6 +40,11 @@ struct client_programs {
     uint64_t day_offset_us;  /* Time of day minus the clock, for all of them. */
     struct sim_text history; /* The operations that they have printed. */
     const char *gap; /* What the end of the run left unchecked, or NULL. */
+    struct sim_text remark; /* The result of sim_client_programs_gap(). */
+    /* When a write and a read were last reported to have succeeded, or 0. */
+    uint64_t written_us, read_us;
+    /* By node: when a program that reports successes last sent to it. */
+    uint64_t asked_us[SIM_MAX_NODES + 1];
     uint32_t count;
     struct client_machine machines[];
 };
@@ -79,6 +92,100 @@ static void wake_at(struct sim_cluster *cluster, struct client_machine *machine,
     }
 }
 
+/* --- successes ------------------------------------------------------------ */
+
+static bool reports_successes(const struct client_machine *machine)
+{
+    return machine->hook_of == SIM_NONE &&
+           (machine->has_pattern || machine->has_history);
+}
+
+/* Of a program that reports no successes, only the replies can be seen. */
+static bool has_worked(const struct client_machine *machine)
+{
+    return machine->answered_by != SIM_NONE &&
+           (machine->has_succeeded || !reports_successes(machine));
+}
+
+/* Lets the faults strike that wait for a commit. */
+static void note_commit(struct sim_cluster *cluster, uint32_t node)
+{
+    if (cluster->traits.lacks_service) {
+        NOTE_EVENT(cluster, SIM_EVENT_COMMITTED, .node = node,
+                   .index = ++cluster->counts.served.writes);
+    }
+}
+
+static void take_successes(struct sim_cluster *cluster,
+                           struct client_machine *machine,
+                           const struct sim_client_step *step)
+{
+    struct client_programs *all = programs_of(cluster);
+    uint64_t writes = step->writes - machine->writes;
+    uint64_t reads = step->reads - machine->reads;
+    machine->has_pattern = step->has_pattern;
+    machine->has_history = step->has_history;
+    machine->writes = step->writes;
+    machine->reads = step->reads;
+    /* No operation can have succeeded before a node has answered. */
+    if (!reports_successes(machine) || machine->answered_by == SIM_NONE) {
+        return;
+    }
+
+    machine->has_succeeded |= writes + reads > 0;
+    if (reads > 0) {
+        all->read_us = cluster->now_us;
+    }
+    if (writes > 0) {
+        all->written_us = cluster->now_us;
+        machine->is_prompt = step->is_prompt;
+    }
+    for (uint64_t i = 0; machine->has_pattern && i < writes; i++) {
+        note_commit(cluster, machine->answered_by);
+    }
+}
+
+static bool is_running(const struct client_machine *machine)
+{
+    return machine->hook_of == SIM_NONE &&
+           (machine->process != NULL || machine->wants_start);
+}
+
+bool sim_client_programs_wrote(const struct sim_cluster *cluster,
+                               uint64_t after_us)
+{
+    return programs_of(cluster) != NULL &&
+           programs_of(cluster)->written_us > after_us;
+}
+
+bool sim_client_programs_may_write(const struct sim_cluster *cluster)
+{
+    uint32_t version = cluster->scenario->machine_version;
+    bool may = false;
+    FOR_EACH_MACHINE (machine, cluster) {
+        may |=
+            is_running(machine) && (machine->has_pattern || machine->is_prompt);
+    }
+    return may && (version == 0 || version > LAST_VERSION_WITHOUT_WAITS);
+}
+
+bool sim_client_programs_were_refused(const struct sim_cluster *cluster,
+                                      const struct sim_set *nodes,
+                                      uint64_t after_us)
+{
+    const struct client_programs *all = programs_of(cluster);
+    bool is_sure =
+        sim_client_programs_may_write(cluster) && all->read_us <= after_us;
+    FOR_EACH_MACHINE (machine, cluster) {
+        is_sure &= !reports_successes(machine) || !is_running(machine) ||
+                   machine->is_prompt;
+    }
+    SIM_SET_FOR_EACH (node, nodes) {
+        is_sure = is_sure && all->asked_us[node] > after_us;
+    }
+    return is_sure;
+}
+
 /* --- processes ------------------------------------------------------------ */
 
 static void end_process(struct sim_cluster *cluster,
@@ -104,8 +211,14 @@ static void take_exit(struct sim_cluster *cluster,
     SIM_REPORT(cluster, SIM_WORLD_TEXT, .text = text);
     free(text);
     sim_text_put(&programs_of(cluster)->history, step->history);
+    free(machine->last_words);
+    machine->last_words = sim_format(
+        ". It %s%s%s%s",
+        step->tried[0] != '\0' ? "tried" : "addressed no machine", step->tried,
+        step->last_line[0] != '\0' ? ". Its last line was: " : "",
+        step->last_line);
     if (!step->restarts && machine->hook_of == SIM_NONE &&
-        (machine->was_answered || step->exit_code != 0)) {
+        (has_worked(machine) || step->exit_code != 0)) {
         cluster->client_exit_code = step->exit_code;
         observers__client_exit(cluster, machine->program, step);
     }
@@ -143,6 +256,7 @@ static void step_process(struct sim_cluster *cluster,
         type->program->client_step(machine->process);
     machine->clock_us = step->clock_us;
     sim_kernel_end_step(machine->kernel, true);
+    take_successes(cluster, machine, step);
     if (step->has_exited) {
         take_exit(cluster, machine, step);
     } else {
@@ -166,6 +280,7 @@ static void start_process(struct sim_cluster *cluster,
         .kernel = machine->kernel,
         .served = &cluster->counts.served,
         .faults_are_over = &all->faults_are_over};
+    machine->writes = machine->reads = 0;
     options.id = machine->number;
     options.n_nodes = cluster->n;
     options.random_seed = sim_prng_next(&machine->seeds);
@@ -218,10 +333,11 @@ void client_programs__post(struct sim_cluster *cluster,
     if (node > cluster->n) { /* Client programs do not reach each other. */
         return;
     }
+    struct client_machine *machine =
+        machine_of(cluster, is_request ? sent->from : sent->to);
     /* A request leaves after each time that its program has read, so that the
      * times in a history enclose the operation. */
-    uint64_t leaves_us =
-        is_request ? machine_of(cluster, sent->from)->clock_us : 0;
+    uint64_t leaves_us = is_request ? machine->clock_us : 0;
     uint32_t slot = sim_packets_put(cluster->packets, sent->from, sent->to,
                                     sent->bytes, sent->size, 1);
     sim_event_queue_push(cluster->queue,
@@ -229,13 +345,15 @@ void client_programs__post(struct sim_cluster *cluster,
                              cluster__client_delay_us(cluster, node),
                          SIM_QUEUE_KERNEL, is_request ? node : SIM_NONE,
                          EVENT_PACKET | slot);
-    if (is_request || !sent->is_new) {
-        return;
-    }
-    machine_of(cluster, sent->to)->was_answered = true;
-    if (cluster->traits.lacks_service) { /* Any reply stands in for a commit. */
-        NOTE_EVENT(cluster, SIM_EVENT_COMMITTED, .node = node,
-                   .index = ++cluster->counts.served.writes);
+    if (is_request && reports_successes(machine)) {
+        programs_of(cluster)->asked_us[node] = cluster->now_us;
+    } else if (!is_request && sent->is_new) {
+        machine->answered_by = node;
+        /* A history may come too late to aim faults by, so a reply has to do.
+         */
+        if (!machine->has_pattern) {
+            note_commit(cluster, node);
+        }
     }
 }
 
@@ -297,8 +415,7 @@ bool sim_client_programs_finish(struct sim_cluster *cluster, bool has_healed)
     uint64_t within_us = cluster->scenario->expect.progress_within_us;
     const struct client_machine *running = NULL;
     FOR_EACH_MACHINE (machine, cluster) {
-        bool runs = machine->hook_of == SIM_NONE &&
-                    (machine->process != NULL || machine->wants_start);
+        bool runs = is_running(machine);
         running = runs && running == NULL ? machine : running;
         if (runs && has_healed && !all->faults_are_over &&
             machine->process != NULL) {
@@ -337,22 +454,54 @@ bool sim_client_programs_finish(struct sim_cluster *cluster, bool has_healed)
     return running != NULL;
 }
 
+/* Returns the first tester that keeps the run from counting, or NULL. Without
+ * raftsim's own clients, reads alone do not show that the cluster works. */
+static const struct client_machine *find_idle(const struct sim_cluster *cluster)
+{
+    bool lacks_write =
+        cluster->traits.lacks_service && !sim_client_programs_wrote(cluster, 0);
+    FOR_EACH_MACHINE (machine, cluster) {
+        if (machine->hook_of == SIM_NONE &&
+            (!has_worked(machine) ||
+             (lacks_write && reports_successes(machine)))) {
+            return machine;
+        }
+    }
+    return NULL;
+}
+
 bool sim_client_programs_are_idle(const struct sim_cluster *cluster)
 {
-    bool is_idle = false;
-    FOR_EACH_MACHINE (machine, cluster) {
-        is_idle |= machine->hook_of == SIM_NONE && !machine->was_answered;
-    }
-    return is_idle;
+    return find_idle(cluster) != NULL;
 }
 
 const char *sim_client_programs_gap(const struct sim_cluster *cluster)
 {
-    if (sim_client_programs_are_idle(cluster)) {
-        return "no node ever answered a client program, so it checked nothing; "
-               "see whether it has the nodes' addresses";
+    struct client_programs *all = programs_of(cluster);
+    const struct client_machine *idle = find_idle(cluster);
+    if (idle == NULL) {
+        return all != NULL ? all->gap : NULL;
     }
-    return programs_of(cluster) != NULL ? programs_of(cluster)->gap : NULL;
+
+    all->remark.size = 0;
+    if (idle->answered_by == SIM_NONE) {
+        sim_text_add(&all->remark, "no node ever answered client program %u",
+                     idle->program);
+    } else if (idle->has_pattern) {
+        sim_text_add(&all->remark,
+                     "client program %u printed no line that matches its "
+                     "\"success\"",
+                     idle->program);
+    } else {
+        sim_text_add(&all->remark,
+                     "the history of client program %u has no %s that "
+                     "succeeded",
+                     idle->program,
+                     idle->has_succeeded ? "write" : "operation");
+    }
+    sim_text_add(&all->remark, ", so the run does not count%s",
+                 idle->last_words != NULL ? idle->last_words : "");
+    return all->remark.bytes;
 }
 
 /* --- new and free --------------------------------------------------------- */
@@ -397,8 +546,10 @@ void client_programs__free(struct sim_cluster *cluster)
         if (machine->process != NULL) {
             cluster->type->destroy(machine->process);
         }
+        free(machine->last_words);
     }
     if (programs_of(cluster) != NULL) {
+        free(programs_of(cluster)->remark.bytes);
         free(programs_of(cluster)->history.bytes);
         free(programs_of(cluster));
     }

@@ -20,10 +20,26 @@ struct client_programs;
  * `has_healed`, so that it has to work, no tester is told or waited for. */
 bool sim_client_programs_finish(struct sim_cluster *cluster, bool has_healed);
 
-/* Returns whether there is a tester to which no node has sent any data. */
+/* Returns whether a tester has reported a successful write after that time. */
+bool sim_client_programs_wrote(const struct sim_cluster *cluster,
+                               uint64_t after_us);
+
+/* Returns whether a tester is running whose next success would show at once. */
+bool sim_client_programs_may_write(const struct sim_cluster *cluster);
+
+/* Returns whether the cluster is to blame if no write has succeeded after that
+ * time. The testers must have asked each of these nodes since then, without a
+ * successful read, and have been seen to report their writes without delay. */
+bool sim_client_programs_were_refused(const struct sim_cluster *cluster,
+                                      const struct sim_set *nodes,
+                                      uint64_t after_us);
+
+/* Returns whether there is a tester for which nothing has worked: it has not
+ * reported a success although it can, or no node has sent any data to it. */
 bool sim_client_programs_are_idle(const struct sim_cluster *cluster);
 
-/* Returns a remark on what the testers have left unchecked, or NULL. */
+/* Returns a remark on what the testers have left unchecked, or NULL. It is
+ * valid until the next call. */
 const char *sim_client_programs_gap(const struct sim_cluster *cluster);
 
 /* --- only for the files of sim/world -------------------------------------- */

@@ -2,7 +2,7 @@ Client programs under the native kit. tests/nodes/native/client.c says what each
 
   $ [ -z "$(left_out platform)$(left_out native)" ] || exit 80
   $ native=../build/tests/nodes/native
-  $ ln -s $native/server $native/client .
+  $ ln -s $native/server $native/client $native/refuser .
   $ export XDG_CACHE_HOME=$PWD/.cache RAFTSIM_NODES=$PWD/../build/tests/nodes
 
 `beside` writes a file with raftsim's own clients and these programs, and `alone` one without those clients.
@@ -11,6 +11,9 @@ Client programs under the native kit. tests/nodes/native/client.c says what each
   $ beside() { sed "1a\"programs\": [$1], $2" $native/black_box.json >mine.json; }
   $ alone() { sed "s/\"programs\".*/$2 \"programs\": [${1//\//\\/}]/" ../tests/nodes/native/go/client/client.json >mine.json; }
   $ stale='"environment": {"DEFECT": "stale_read"},'
+  $ success='"success": "wrote *"'
+  $ history='"history": true'
+  $ refusing() { sed -i "s/server {node} {nodes}/refuser {node} $1/" mine.json; }
   $ scenario '"workload": {"clients": 0}' >calm.json
   $ scenario '"workload": {"clients": 0}, "faults": [{"at": "500ms", "crash": 2, "for": "100ms"}]' >crash.json
   $ run() { raftsim run --details "$1" --node mine.json "${@:2}" 2>&1; }
@@ -114,8 +117,9 @@ Without the program, the check is off, and the defect does not count as fixed.
 ## A program that no node answers has checked nothing
 
   $ alone "$(program check)"; sed -i 's/, "127.0.0.1:{8000+node}"//' mine.json
-  $ run calm.json | unwrap | pick -o 'no node ever answered a client program'
-  no node ever answered a client program
+  $ run calm.json | unwrap | pick -o 'no node ever answered .* count|127.0.0.1:8001 .not a node.'
+  no node ever answered client program 1, so the run does not count
+  127.0.0.1:8001 (not a node)
   $ alone "$(program wrong)"; error
   /programs/0: it exits with 64 before it has addressed any node. Its last line was: usage: client MODE NODES [ARGUMENT]
   $ alone "$(program wrong '' '"restart_on_exit": [64]')"; error | pick -o 'exits with 64'
@@ -123,13 +127,95 @@ Without the program, the check is off, and the defect does not count as fixed.
   $ alone "$(program once)"; refused run calm.json --set 'faults=[{at: 0s, cut: {from: clients, to: all}}]' | pick -o 'put that code into its "restart_on_exit"'
   put that code into its "restart_on_exit"
 
-## A test of such runs is no pass (all)
+## A test of such runs is no pass
 
   $ beside '{"command": "true"}' '"state": true,'
-  $ raftsim test --node mine.json --runs required -q 2>/dev/null | unwrap | pick -o 'no node answered a client program|UNDECIDED|PASSED'
-  no node answered a client program
+  $ raftsim test --node mine.json --runs required -q 2>/dev/null | unwrap | pick -o 'no node ever answered client program 1|UNDECIDED|PASSED'
+  no node ever answered client program 1
   UNDECIDED
   [1]
+
+## No server that fails all writes gets a pass
+
+refuser.c says how each of these fails. The test ends after one run without faults.
+
+  $ tested() { raftsim test --node mine.json --runs required "$@" 2>&1; }
+  $ for way in errors full echo late silent; do for kind in "check|$success" "history|$history"; do
+  >   alone "$(program "${kind%|*}" '' "${kind#*|}")"; refusing $way
+  >   tested -q --set duration=1s | unwrap | pick -o 'no node ever answered|printed no line|has no [a-z]+ that succeeded|(UNDECIDED|PASSED): [0-9]+ runs' | xargs echo $way
+  > done; done
+  errors printed no line UNDECIDED: 0 runs
+  errors has no operation that succeeded UNDECIDED: 0 runs
+  full printed no line UNDECIDED: 0 runs
+  full has no write that succeeded UNDECIDED: 0 runs
+  echo printed no line UNDECIDED: 0 runs
+  echo has no operation that succeeded UNDECIDED: 0 runs
+  late printed no line UNDECIDED: 0 runs
+  late has no operation that succeeded UNDECIDED: 0 runs
+  silent no node ever answered UNDECIDED: 0 runs
+  silent no node ever answered UNDECIDED: 0 runs
+  [1]
+
+It shows what the program has printed and tried, also in a report.
+
+  $ alone "$(program exit 0 "$success")"; tested --json report.json | sed 's/:800[1-3]/:PORT/g'
+  Client program 1 printed last:
+    first line
+    0
+  The test stopped after a first run without faults: client program 1 printed no
+  line that matches its "success", so the run does not count. It tried
+  127.0.0.1:PORT, 127.0.0.1:PORT, 127.0.0.1:PORT. Its last line was: first line
+  UNDECIDED: 0 runs; 15 topics not reached (--node mine.json)
+  [1]
+  $ members idle_start <report.json | pick -o 'printed no line'
+  printed no line
+
+A single run gets a remark, and the program's checks are not said to hold.
+
+  $ alone "$(program check '' "$success")"; refusing errors
+  $ run calm.json | unwrap | pick -o "holds +Client|printed no line .* count|AS EXPECTED"
+  printed no line that matches its "success", so the run does not count
+  AS EXPECTED
+
+## Without "success", a pass says that nothing is known to have worked
+
+  $ alone "$(program check)"; refusing errors
+  $ raftsim test --node mine.json --runs required --shard 1/50 --json report.json 2>/dev/null | tail -n 1 | sed 's/[0-9]* runs*/N runs/'
+  SHARD PASSED: N runs; nothing shows that an operation worked, so add "success"
+  $ python3 -c 'import json; print(json.load(open("report.json"))["not_tested"])'
+  ['state', 'progress', 'success']
+  $ run calm.json | unwrap | pick -o 'nothing shows that an operation worked|add "success"'
+  nothing shows that an operation worked
+  add "success"
+
+## A program's successes show progress, or its lack
+
+  $ for kind in "check|$success" "flush|$history"; do
+  >   alone "$(program "${kind%|*}" '' "${kind#*|}")"; verdict crash.json | grep -v Linear
+  >   refusing tired; run calm.json --set expect.progress_within=4s | unwrap | pick -o 'no new write of a client program succeeded|FAILED: progress'
+  > done
+  holds Progress (paper, 5.6) 1
+  holds Client Programs' Checks (with "programs") 1
+  AS EXPECTED
+  no new write of a client program succeeded
+  FAILED: progress
+  holds Progress (paper, 5.6) 1
+  holds Client Programs' Checks (with "programs") 1
+  AS EXPECTED
+  no new write of a client program succeeded
+  FAILED: progress
+  [1]
+
+The server is not blamed if a program has stopped asking, or if its output waits in a buffer.
+
+  $ for kind in "first|$success" "history|$history"; do
+  >   alone "$(program "${kind%|*}" '' "${kind#*|}")"; refusing tired
+  >   run calm.json --set expect.progress_within=4s | unwrap | pick -o 'holds +Progress|did not check that it makes progress|AS EXPECTED|FAILED'
+  > done
+  did not check that it makes progress
+  AS EXPECTED
+  did not check that it makes progress
+  AS EXPECTED
 
 ## A program that crashes or hangs does not accuse the server
 
@@ -170,6 +256,12 @@ Without the program, the check is off, and the defect does not count as fixed.
   $ alone "$(program check '' '"after_start": true')"; check
   /programs: nothing could be checked; add a program without "after_start", or a "client"
   [2]
+  $ for keys in '"success": "*"' "$success, $history" "$success, \"after_start\": true"; do
+  >   beside "$(program check '' "$keys")"; check; done
+  /programs/0/success: this pattern cannot tell a success from an error; write words of the line, such as "wrote *"
+  /programs/0/success: the "history" shows the successes already; leave this key out
+  /programs/0/success: a program with "after_start" tests nothing; leave this key out
+  [2]
   $ alone '{"comand": "x"}'; check
   /programs/0/comand: unknown key "comand"; did you mean "command"?
   [2]
@@ -186,8 +278,9 @@ Without the program, the check is off, and the defect does not count as fixed.
 
   $ command -v go >/dev/null || exit 80
   $ example=../tests/nodes/native/go/client; rm client; CGO_ENABLED=0 go build -o client $example/client.go
-  $ [ "$(grep -c . $example/client.go)" -le 30 ]
+  $ [ "$(grep -c . $example/client.go)" -le 35 ]
   $ cp $example/client.json mine.json; verdict crash.json
+  holds Progress (paper, 5.6) 1
   holds Client Programs' Checks (with "programs") 1
   AS EXPECTED
   $ sed -i "1a$stale" mine.json; run crash.json | pick -o 'key [0-9]+ was written, but is missing' | sed 's/[0-9][0-9]*/N/' | uniq

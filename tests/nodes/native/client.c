@@ -85,6 +85,7 @@ static int check_last_write(void)
         snprintf(key, sizeof key, "own%d", i);
         if (ask("PUT", key, "yes") == 200) {
             memcpy(last, key, sizeof last);
+            fprintf(stderr, "wrote %s\n", key);
         }
         if (last[0] != '\0' && ask("GET", last, "") == 404) {
             fprintf(stderr, "the key %s is missing\n", last);
@@ -114,6 +115,23 @@ static int print_history(void)
                client, writes ? "write" : "read", writes ? value : body,
                start_us);
         printf(status == 200 ? ", \"end\": %ld}\n" : "}\n", now_us());
+    }
+    return 0;
+}
+
+static int print_history_at_once(void)
+{
+    setvbuf(stdout, NULL, _IOLBF, BUFSIZ);
+    return print_history();
+}
+
+static int write_at_first(void)
+{
+    for (int i = 0; faults_go_on(); i++) {
+        if (i == 0) {
+            ask_until_served("PUT", "first", "yes");
+            fputs("wrote first\n", stderr);
+        }
     }
     return 0;
 }
@@ -179,6 +197,8 @@ static const struct {
 } modes[] = {
     {"check", check_last_write}, /* exits with 10 or 11 if a write is lost */
     {"history", print_history},  /* only prints its operations */
+    {"flush", print_history_at_once}, /* does so without a buffer */
+    {"first", write_at_first},        /* writes once, and then asks nothing */
     {"stale", print_stale_read}, /* makes up a history that fits no order */
     {"once", ask_once},          /* exits with 1 unless one write works */
     {"exit", exit_when_served}, /* prints ARGUMENT, and exits with its number */

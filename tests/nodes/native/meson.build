@@ -41,6 +41,8 @@ native_programs += executable('tricks', 'tricks.cc',
 
 native_programs += executable('client', 'client.c')
 
+native_programs += executable('refuser', 'refuser.c')
+
 native_programs += executable('contained', 'contained.c')
 
 native_programs += executable('ends', 'ends.c',
@@ -74,7 +76,7 @@ native_programs += executable('single', 'single.c',
 native_programs += executable('kit', native_sources,
   c_args: native_arguments + ['-fsanitize=undefined', '-fsanitize-undefined-trap-on-error'],
   link_args: '-Wl,-z,now',
-  dependencies: [sim, symbols, cjson, dl],
+  dependencies: [history_formats, sim, symbols, cjson, dl],
   override_options: ['optimization=1', 'werror=false'],
   pie: true,
 )

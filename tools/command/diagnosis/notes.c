@@ -13,20 +13,22 @@ static void add_printed(struct diagnosis *diagnosis,
     diagnosis->printed =
         diagnosis__new(memory, SIM_MAX_NODES, sizeof *diagnosis->printed);
     for (uint32_t node = 1; node <= SIM_MAX_NODES; node++) {
-        const struct program_printed *kept = &notes->printed[node];
-        if (kept->n_lines == 0 ||
+        const struct program_line *lines[PROGRAM_LAST_LINES];
+        size_t count = program_notes_last_lines(notes, node, NULL, lines,
+                                                PROGRAM_LAST_LINES);
+        if (count == 0 ||
             (notes->failed_node != SIM_NONE && node != notes->failed_node)) {
             continue;
         }
 
         struct diagnosis_printed printed = {
             .node = node,
-            .lines = diagnosis__new(memory, kept->n_lines, sizeof(char *)),
-            .steps = diagnosis__new(memory, kept->n_lines, sizeof(uint64_t)),
-            .n_lines = kept->n_lines};
-        for (size_t i = 0; i < kept->n_lines; i++) {
-            printed.lines[i] = diagnosis__copy(memory, kept->lines[i].text);
-            printed.steps[i] = kept->lines[i].step;
+            .lines = diagnosis__new(memory, count, sizeof(char *)),
+            .steps = diagnosis__new(memory, count, sizeof(uint64_t)),
+            .n_lines = count};
+        for (size_t i = 0; i < count; i++) {
+            printed.lines[i] = diagnosis__copy(memory, lines[i]->text);
+            printed.steps[i] = lines[i]->step;
         }
         diagnosis->printed[diagnosis->n_printed++] = printed;
     }
@@ -65,7 +67,7 @@ void diagnosis__add_notes(struct diagnosis *diagnosis,
         return;
     }
     crash_add_printed(diagnosis, guard_record());
-    if (diagnosis->n_printed == 0 && notes->printed != NULL) {
+    if (diagnosis->n_printed == 0 && notes->n_lines > 0) {
         add_printed(diagnosis, notes);
     }
     if (notes->stack.n_frames > 0 &&

@@ -87,8 +87,13 @@ bool program_child_start(struct program_child *child, char *const *argv)
 
 static void keep_line(const struct program_child *child, const char *line)
 {
-    if (child->notes != NULL && child->client_program == 0) {
-        program_notes_add_line(child->notes, child->node, line);
+    if (child->notes != NULL) {
+        program_notes_add_line(
+            child->notes,
+            child->client_program > 0
+                ? PROGRAM_CLIENT_SOURCE(child->client_program)
+                : child->node,
+            line);
     }
 }
 

@@ -57,11 +57,17 @@ void program__take_client_step(const struct program_output *output)
     node->client_step = (struct sim_client_step){
         .wake_us = program__virtual_us(node, wake_us),
         .clock_us = program__virtual_us(node, clock_us),
+        .has_pattern = fields_is_true(json, object, "has_pattern"),
+        .has_history = fields_is_true(json, object, "has_history"),
+        .writes = fields_number_or(json, object, "writes", 0),
+        .reads = fields_number_or(json, object, "reads", 0),
+        .is_prompt = fields_is_true(json, object, "is_prompt"),
         .has_exited = fields_get(json, object, "exit_code") != NULL,
         .exit_code = (uint32_t)fields_number_or(json, object, "exit_code", 0),
         .restarts = fields_is_true(json, object, "restarts"),
         .last_line = last != NULL ? last : "",
         .last_lines = sim_answers_own(&node->answers, lines.bytes),
+        .tried = text_of(output, object, "tried"),
         .history = text_of(output, object, "history")};
 }
 

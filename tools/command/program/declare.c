@@ -258,13 +258,16 @@ static void take_client_programs(const struct declaration *in)
 {
     struct sim_program *traits = &in->program->traits;
     FIELDS_FOR_EACH (item, in->json, in->object, "client_programs") {
-        if (!traits->makes_calls || traits->n_client_programs == 32) {
+        if (!traits->makes_calls ||
+            traits->n_client_programs == PROGRAM_MAX_CLIENTS) {
             refuse_key(in, "client_programs", "at most 32, and with \"calls\"");
             return;
         }
         traits->hooks |= (uint32_t)sim_json_true(item)
                          << traits->n_client_programs++;
     }
+    traits->reports_successes =
+        fields_is_true(in->json, in->object, "client_successes");
 }
 
 static void take_storage_keys(const struct declaration *in)

@@ -114,6 +114,7 @@ const struct help_line program_declaration_keys[] = {
      "has typed. `[\"debugger\"]` quits raftsim. For `[\"gdb\", SCRIPT]`, "
      "raftsim runs gdb with that script, and sends `[PID]`."},
     {"client_programs", "Only for the native kit."},
+    {"client_successes", "Only for the native kit."},
     {"lines", "List, as in an answer: the lines that it knows of already."},
     {"binary", "String that names the build, such as by a hash. A saved "
                "failure records it, and `replay` says if it has changed."},

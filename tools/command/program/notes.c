@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/program/internal.h"
 
@@ -18,7 +19,9 @@ void program_begin_notes(const struct sim_node_type *type, bool keeps_prints)
     }
     struct program_notes *notes = &program__of(type)->notes;
     const char *hung_step = getenv(HUNG_STEP_VARIABLE);
-    free(notes->printed);
+    for (uint32_t source = 1; source <= PROGRAM_LAST_SOURCE; source++) {
+        free(notes->printed[source]);
+    }
     memset(notes, 0, sizeof *notes);
     notes->is_open = true;
     notes->keeps_prints = keeps_prints;
@@ -68,29 +71,52 @@ bool program_notes_expect_hang(const struct program_notes *notes)
     return notes->hung_step > 0 && current_step(notes) >= notes->hung_step;
 }
 
-void program_notes_add_line(struct program_notes *notes, uint32_t node,
+void program_notes_add_line(struct program_notes *notes, uint32_t source,
                             const char *line)
 {
     if (!notes->keeps_prints || line[strspn(line, " \t\r")] == '\0') {
         return;
     }
-    if (notes->printed == NULL) {
-        notes->printed = sim_calloc(SIM_MAX_NODES + 1, sizeof *notes->printed);
+    if (notes->printed[source] == NULL) {
+        notes->printed[source] = sim_calloc(1, sizeof(struct program_printed));
     }
-    struct program_printed *printed = &notes->printed[node];
-    if (printed->n_lines == PROGRAM_LAST_LINES) {
-        SIM_REMOVE(printed->lines, printed->n_lines, 0, 1);
-    }
+    struct program_printed *printed = notes->printed[source];
 
     /* A long line is cut between two characters. */
     size_t size = strnlen(line, PROGRAM_LINE_BYTES);
     while (size > 0 && (line[size] & 0xc0) == 0x80) {
         size--;
     }
-    struct program_line *kept = &printed->lines[printed->n_lines++];
+    struct program_line *kept =
+        &printed->lines[printed->n_lines++ % PROGRAM_KEPT_LINES];
+    kept->number = ++notes->n_lines;
+    kept->time_us = notes->simulation != NULL
+                        ? sim_simulation_whereabouts(notes->simulation).time_us
+                        : 0;
     kept->step = current_step(notes);
     snprintf(kept->text, sizeof kept->text, "%.*s%s", (int)size, line,
              line[size] != '\0' ? "..." : "");
+}
+
+size_t program_notes_last_lines(const struct program_notes *notes,
+                                uint32_t source,
+                                const struct program_line *until,
+                                const struct program_line **lines, size_t most)
+{
+    const struct program_printed *printed = notes->printed[source];
+    size_t end = printed != NULL ? printed->n_lines : 0;
+    size_t first = end - sim_min(end, PROGRAM_KEPT_LINES);
+    while (end > first && until != NULL &&
+           printed->lines[(end - 1) % PROGRAM_KEPT_LINES].number >
+               until->number) {
+        end--;
+    }
+
+    size_t count = sim_min(end - first, most);
+    for (size_t i = 0; i < count; i++) {
+        lines[i] = &printed->lines[(end - count + i) % PROGRAM_KEPT_LINES];
+    }
+    return count;
 }
 
 void program__note_failure(const struct program_node *node)

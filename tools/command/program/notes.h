@@ -11,15 +11,27 @@
 #include "sim/simulation.h"
 #include "tools/command/program/traceback.h"
 
-#define PROGRAM_LAST_LINES 6u
+#define PROGRAM_LAST_LINES 6u /* So many lines of a node are shown. */
 #define PROGRAM_LINE_BYTES 240u
 
+/* A client program may go on for a while after it has found something, so more
+ * lines are kept than shown. */
+#define PROGRAM_KEPT_LINES 512u
+
+/* A source of lines is a node, by its number, or a client program. */
+#define PROGRAM_MAX_CLIENTS 32u
+#define PROGRAM_CLIENT_SOURCE(program) (SIM_MAX_NODES + (program))
+#define PROGRAM_LAST_SOURCE PROGRAM_CLIENT_SOURCE(PROGRAM_MAX_CLIENTS)
+
+struct program_line {
+    uint64_t step, time_us; /* When it was printed, in virtual time. */
+    uint64_t number;        /* Its position among all lines of the run. */
+    char text[PROGRAM_LINE_BYTES + sizeof "..."];
+};
+
 struct program_printed {
-    struct program_line {
-        uint64_t step;
-        char text[PROGRAM_LINE_BYTES + sizeof "..."];
-    } lines[PROGRAM_LAST_LINES]; /* Oldest first. */
-    size_t n_lines;
+    struct program_line lines[PROGRAM_KEPT_LINES]; /* A ring. */
+    size_t n_lines; /* All that it has printed, kept or not. */
 };
 
 struct program_notes {
@@ -29,7 +41,9 @@ struct program_notes {
     bool is_open;         /* Whether it is the run itself, which takes notes. */
     bool is_before_step;  /* Whether a node works ahead of its next step. */
     bool keeps_prints;    /* Whether `printed` is being filled. */
-    struct program_printed *printed; /* By node; NULL before the first line. */
+    /* By source; NULL before its first line. */
+    struct program_printed *printed[PROGRAM_LAST_SOURCE + 1];
+    uint64_t n_lines; /* The number of lines of all sources. */
 
     /* The first node that has ended the run, or SIM_NONE; when and where. */
     uint32_t failed_node;
@@ -60,9 +74,16 @@ void program_announce_hang(uint64_t step);
 /* Returns whether the step that is being made has been seen to hang. */
 bool program_notes_expect_hang(const struct program_notes *notes);
 
-/* Keeps a line of a node, unless it is blank. */
-void program_notes_add_line(struct program_notes *notes, uint32_t node,
+/* Keeps a line of a source, unless it is blank. */
+void program_notes_add_line(struct program_notes *notes, uint32_t source,
                             const char *line);
+
+/* Stores up to `most` of the source's last lines in `lines`, the oldest first,
+ * and returns their number. They end at the line `until`, unless it is NULL. */
+size_t program_notes_last_lines(const struct program_notes *notes,
+                                uint32_t source,
+                                const struct program_line *until,
+                                const struct program_line **lines, size_t most);
 
 /* raftsim refuses a program that reaches one of raftsim's own limits, or whose
  * file for a kit has a mistake. From then on each step of its nodes fails, and

@@ -24,6 +24,7 @@ static const struct {
     {SCOPE_APPENDS, "appends", "appends"},
     {SCOPE_DELETES, "deletes", "deletes"},
     {SCOPE_PROGRESS, "progress", "progress, unless a client program checks it"},
+    {SCOPE_SUCCESS, "success", "whether any operation works"},
 };
 
 #define N_PARTS (sizeof parts / sizeof *parts)
@@ -54,7 +55,9 @@ struct scope scope_of(const struct sim_node_type *type)
     return (struct scope){
         .untested =
             sim_traits_of(type).lacks_service
-                ? SCOPE_STATE | SCOPE_PROGRESS
+                ? SCOPE_STATE | SCOPE_PROGRESS |
+                      (sim_traits_of(type).reports_successes ? 0u
+                                                             : SCOPE_SUCCESS)
                 : replaced |
                       (sim_traits_of(type).exempt.stale_reads
                            ? SCOPE_FRESH_READS
@@ -66,6 +69,7 @@ struct scope scope_of(const struct sim_node_type *type)
             program_is_type(type) ? program_declarable(type) : SIM_FEATURES_ALL,
         .claims_lead = sim_traits_of(type).claims_lead,
         .claims_term = sim_traits_of(type).claims_term,
+        .by_programs = sim_traits_of(type).lacks_service,
         .has_own_leases = (type->assumes & SIM_ASSUMES_STEADY_CLOCKS) != 0};
 }
 
@@ -93,6 +97,9 @@ struct scope scope_of_run(const struct sim_node_type *type,
     scope.untested |= result->reads == 0 && !sim_traits_of(type).lacks_service
                           ? SCOPE_READS
                           : 0u;
+    if (sim_result_evaluated(result, SIM_PROGRESS) > 0) {
+        scope.untested &= ~(uint32_t)SCOPE_PROGRESS;
+    }
     if (!scope_tests_state(&scope)) {
         return scope;
     }
@@ -165,9 +172,14 @@ static void add_black_box(struct sim_text *text, const struct scope *scope)
 {
     sim_text_add(
         text, "This is a black box, so only its answers were checked%s. ",
-        (scope->untested & SCOPE_PROGRESS) != 0
+        (scope->untested & SCOPE_SUCCESS) != 0
+            ? ", by its client programs. But " SCOPE_NO_SUCCESS
+              ", or that it makes progress; add \"success\" to a program in "
+              "the server's file"
+        : (scope->untested & SCOPE_PROGRESS) != 0
             ? ", by its client programs. raftsim itself did not check that it "
               "makes progress"
+        : scope->by_programs ? ", by its client programs"
         : (scope->untested & SCOPE_READS) != 0
             ? ". No client read, so lost writes were not looked for"
         : (scope->untested & SCOPE_FRESH_READS) != 0
@@ -330,6 +342,7 @@ void scope_put(struct sim_json_writer *json, const struct scope *scope)
     json_put_if_true(json, "own_leases", scope->has_own_leases);
     json_put_if_true(json, "claims_lead", scope->claims_lead);
     json_put_if_true(json, "claims_term", scope->claims_term);
+    json_put_if_true(json, "by_programs", scope->by_programs);
 }
 
 struct scope scope_read(const cJSON *object)
@@ -342,6 +355,7 @@ struct scope scope_read(const cJSON *object)
     scope.has_own_leases = cJSON_IsTrue(json_member(object, "own_leases")) != 0;
     scope.claims_lead = cJSON_IsTrue(json_member(object, "claims_lead")) != 0;
     scope.claims_term = cJSON_IsTrue(json_member(object, "claims_term")) != 0;
+    scope.by_programs = cJSON_IsTrue(json_member(object, "by_programs")) != 0;
     const cJSON *untested = json_member(object, "not_tested");
     for (size_t i = 0; i < N_PARTS; i++) {
         scope.untested |=

@@ -21,7 +21,8 @@ enum {
     SCOPE_FRESH_READS = 32, /* The node declares that its reads may be stale. */
     SCOPE_APPENDS = 64,   /* Its key-value service has reads, but no append. */
     SCOPE_DELETES = 128,  /* Its key-value service has reads, but no delete. */
-    SCOPE_PROGRESS = 256, /* Only the user's client programs ask it. */
+    SCOPE_PROGRESS = 256, /* Only client programs ask it, and showed none. */
+    SCOPE_SUCCESS = 512,  /* Those do not say whether an operation worked. */
 };
 
 struct scope {
@@ -31,7 +32,11 @@ struct scope {
     bool has_own_leases; /* The node reads by lease whatever a scenario says. */
     bool claims_lead;    /* The node reports when it leads. */
     bool claims_term;    /* The node reports the term that it leads. */
+    bool by_programs;    /* Only the user's client programs ask it. */
 };
+
+/* Every verdict with SCOPE_SUCCESS says this. */
+#define SCOPE_NO_SUCCESS "nothing shows that an operation worked"
 
 /* Returns the scope that holds for every run of this node type. */
 struct scope scope_of(const struct sim_node_type *type);
@@ -82,7 +87,7 @@ void scope_put_rules_off(struct sim_json_writer *json,
                          const struct scope *scope);
 
 /* Writes both, "declarable", a list of features, and those of "own_leases",
- * "claims_lead" and "claims_term" that are true. */
+ * "claims_lead", "claims_term" and "by_programs" that are true. */
 void scope_put(struct sim_json_writer *json, const struct scope *scope);
 
 /* Reads them back from that object. Unknown names are left out. Without these

@@ -1,12 +1,15 @@
 #include "tools/command/runner/smoke.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "sim/node/traits.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/cli/strvec.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/compose/compose.h"
 #include "tools/command/compose/tables.h"
 #include "tools/command/process/child.h"
@@ -22,6 +25,9 @@
 
 /* A limit on the length counts only if it is the same with this many seeds. */
 #define LIMIT_SEEDS 3u
+
+/* So many events pass between two looks at the client programs. */
+#define IDLE_LOOK_EVENTS 64u
 
 enum smoke_result {
     SMOKE_PASSED,
@@ -99,20 +105,27 @@ static enum smoke_result simulate(const struct smoke_run *run,
     return SMOKE_PASSED;
 }
 
+/* Returns the scenario of smoke runs, or NULL after an error. A `seed` of 0
+ * leaves its own. */
+static const struct sim_scenario *read_trial(const struct sim_node_type *type,
+                                             struct strvec set, uint64_t seed)
+{
+    const struct run_request request = {
+        .type = type, .set = set, .portable = true};
+    size_t size;
+    char *path = shipped_find("test/trial");
+    char *text = run_request_read(&request, path, &size);
+    return text != NULL ? input_parse(path, text, size, seed > 0 ? &seed : NULL)
+                        : NULL;
+}
+
 static int run_in_child(struct child_work *self)
 {
     const struct smoke_run *run = (const struct smoke_run *)self;
     death_unwatch();
     program_begin_smoke_run(run->type, run->about.part, run->command_bytes);
-    const struct run_request request = {
-        .type = run->type, .set = settings_of(run), .portable = true};
-    const uint64_t seed = run->seed;
-    size_t size;
-    char *path = shipped_find("test/trial");
-    char *text = run_request_read(&request, path, &size);
     const struct sim_scenario *scenario =
-        text != NULL ? input_parse(path, text, size, seed > 0 ? &seed : NULL)
-                     : NULL;
+        read_trial(run->type, settings_of(run), run->seed);
     if (scenario == NULL) {
         return SMOKE_REFUSED;
     }
@@ -131,16 +144,15 @@ static int run_in_child(struct child_work *self)
 
 /* Makes the run in a fork, because it must not disturb the run that waits for
  * it. */
-static enum smoke_result make_run(struct smoke_run run)
+static enum smoke_result run_in_fork(struct child_work *work,
+                                     enum child_stream errors)
 {
     struct child child;
-    const struct child_options options = {
-        .work = &run.base,
-        .in = CHILD_NOWHERE,
-        .out = CHILD_NOWHERE,
-        .err = run.command_bytes > 0 ? CHILD_NOWHERE : CHILD_SHARED,
-        .own_group = true};
-    run.base.run = run_in_child;
+    const struct child_options options = {.work = work,
+                                          .in = CHILD_NOWHERE,
+                                          .out = CHILD_NOWHERE,
+                                          .err = errors,
+                                          .own_group = true};
     child_start(&child, &options);
     while (!child_wait(&child, CHILD_TURN_US)) {
     }
@@ -148,6 +160,13 @@ static enum smoke_result make_run(struct smoke_run run)
     return child.end.kind == CHILD_EXITED && child.end.code <= SMOKE_REFUSED
                ? (enum smoke_result)child.end.code
                : SMOKE_INCONCLUSIVE;
+}
+
+static enum smoke_result make_run(struct smoke_run run)
+{
+    run.base.run = run_in_child;
+    return run_in_fork(&run.base,
+                       run.command_bytes > 0 ? CHILD_NOWHERE : CHILD_SHARED);
 }
 
 void smoke_check_suspicions(const struct sim_node_type *type)
@@ -169,6 +188,97 @@ void smoke_check_suspicions(const struct sim_node_type *type)
             program_set_refused(type);
         }
     }
+}
+
+/* --- client programs for which nothing works ------------------------------ */
+
+struct clients_run {
+    struct child_work base;
+    const struct sim_node_type *type;
+    struct strvec set;
+    struct idle_clients {
+        char why[1024];   /* Empty unless a program is idle. */
+        char lines[8192]; /* What the programs have printed last. */
+    } * found;            /* It is shared with the fork. */
+};
+
+static void add_last_lines(struct sim_text *text,
+                           const struct sim_node_type *type)
+{
+    for (uint32_t program = 1; program <= PROGRAM_MAX_CLIENTS; program++) {
+        const struct program_line *lines[PROGRAM_LAST_LINES];
+        size_t count = program_notes_last_lines(
+            program_notes(type), PROGRAM_CLIENT_SOURCE(program), NULL, lines,
+            PROGRAM_LAST_LINES);
+        if (count > 0) {
+            sim_text_add(text, "Client program %u printed last:\n", program);
+        }
+        for (size_t i = 0; i < count; i++) {
+            sim_text_add(text, "  %s\n", lines[i]->text);
+        }
+    }
+}
+
+/* A failure or a refusal is left to the runs that follow, which report it. */
+static int try_clients(struct child_work *self)
+{
+    const struct clients_run *run = (const struct clients_run *)self;
+    death_unwatch();
+    const struct sim_scenario *scenario = read_trial(run->type, run->set, 0);
+    if (scenario == NULL) {
+        return SMOKE_INCONCLUSIVE;
+    }
+    const struct sim_options options = {.seed = scenario->seed,
+                                        .node_type = run->type,
+                                        .checks = true,
+                                        .max_steps = SIM_UNLIMITED};
+    program_begin_notes(run->type, true);
+    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
+    enum sim_verdict verdict = SIM_VERDICT_RUNNING;
+    while (verdict == SIM_VERDICT_RUNNING &&
+           sim_simulation_idle_program(simulation) != NULL) {
+        verdict = sim_simulation_advance(simulation, IDLE_LOOK_EVENTS);
+    }
+
+    const char *why = sim_simulation_idle_program(simulation);
+    if (why != NULL && verdict == SIM_VERDICT_AS_EXPECTED &&
+        !program_is_refused(run->type)) {
+        struct idle_clients *found = run->found;
+        struct sim_text text = sim_text_in(found->why, sizeof found->why);
+        sim_text_put(&text, why);
+        text = sim_text_in(found->lines, sizeof found->lines);
+        add_last_lines(&text, run->type);
+    }
+    sim_simulation_free(simulation);
+    program_end_idle_processes();
+    return SMOKE_PASSED;
+}
+
+char *smoke_why_clients_idle(const struct sim_node_type *type,
+                             const struct strvec *set)
+{
+    if (!sim_traits_of(type).has_testers) {
+        return NULL;
+    }
+    struct clients_run run = {.base = {try_clients},
+                              .type = type,
+                              .found = child_share(sizeof *run.found)};
+    strvec_add(&run.set, "faults=[]");
+    strvec_add(&run.set, "nodes=%u", (unsigned)program_smoke_nodes(type, 0));
+    for (size_t i = 0; i < set->count; i++) {
+        if (strncmp(set->items[i], "duration=", strlen("duration=")) == 0 ||
+            strncmp(set->items[i], "nodes=", strlen("nodes=")) == 0) {
+            strvec_add(&run.set, "%s", set->items[i]);
+        }
+    }
+    run_in_fork(&run.base, CHILD_NOWHERE);
+
+    char *why = run.found->why[0] != '\0' ? sim_strdup(run.found->why) : NULL;
+    terminal_make_plain(run.found->lines, TERMINAL_LINES);
+    fputs(run.found->lines, stderr);
+    child_unshare(run.found, sizeof *run.found);
+    strvec_free(&run.set);
+    return why;
 }
 
 /* --- a limit on the length of commands that the file does not state ------- */

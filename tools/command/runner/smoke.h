@@ -5,11 +5,19 @@
 #define TOOLS_SMOKE_H
 
 #include "sim/node.h"
+#include "tools/command/cli/strvec.h"
 
 /* Makes a smoke run for each new suspicion, a sign in earlier runs of `type`
  * that the file has a mistake, as when an operation never works. If a mistake
  * is confirmed, prints it and refuses the program: see program_is_refused(). */
 void smoke_check_suspicions(const struct sim_node_type *type);
+
+/* Makes a smoke run until something has worked for each client program. If it
+ * ends before that, and has not failed, this prints the programs' last lines,
+ * and returns why, to be freed. Otherwise it returns NULL. Of the user's
+ * settings `set`, only those of the duration and the nodes apply. */
+char *smoke_why_clients_idle(const struct sim_node_type *type,
+                             const struct strvec *set);
 
 /* Tests whether a native server truncates or refuses long client commands,
  * though its file states no limit. If so, prints the limit and returns true. */

@@ -19,6 +19,7 @@ const struct field test_verdict_fields[] = {
     {"digest", FIELD_HASH, AT(digest), FIELD_REQUIRED, .merge = FIELD_SUM},
     {"cut_short", FIELD_FLAG, AT(is_cut_short), .merge = FIELD_ANY},
     {"error", FIELD_FLAG, AT(has_error), FIELD_IF_SET, .merge = FIELD_ANY},
+    {"idle_start", FIELD_LINE, AT(idle_start), FIELD_IF_SET},
     {"node", FIELD_LINE, AT(node), FIELD_REQUIRED, .mismatch = test_other_node},
     {"substituted", FIELD_STRINGS, AT(substituted),
      FIELD_IF_SET | FIELD_CHECKED, .mismatch = test_other_node},

@@ -46,6 +46,8 @@ bool test_verdict_merge(struct test_verdict *verdict,
     test_pairs_merge(&verdict->pairs, &other->pairs);
     verdict->required_made += other->required_made;
     verdict->scope.rules_off |= other->scope.rules_off;
+    verdict->scope.untested &=
+        other->scope.untested | ~(uint32_t)SCOPE_PROGRESS;
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         verdict->runs[topic] += other->runs[topic];
         for (size_t i = 0; i < RUN_COUNTS; i++) {

@@ -68,6 +68,11 @@ void test_add_why_undecided(struct sim_text *text,
                                  "message names."
                                : "The test was cut short. Run it again.");
         break;
+    case TEST_IDLE_START:
+        sim_text_add(text,
+                     "The test stopped after a first run without faults: %s",
+                     verdict->idle_start);
+        break;
     case TEST_SHARDS_MISSING:
         sim_text_put(text, "A pass needs all shards. Give 'raftsim merge' the "
                            "report of each.");
@@ -111,8 +116,9 @@ void test_add_why_undecided(struct sim_text *text,
                   "sooner, or give it more time with --set duration=TIME.");
         sim_text_put(text, verdict->properties.listed &
                                    property_bit(SIM_CLIENT_PROGRAMS)
-                               ? " A run counts so too if no node answered a "
-                                 "client program, so check its addresses."
+                               ? " A run counts so too if nothing worked for a "
+                                 "client program, or it did not flush its "
+                                 "lines."
                                : "");
         break;
     case TEST_EMPTY_SHARD:

@@ -180,6 +180,11 @@ bool test_search(struct test *test)
     if (test->request.set.count > 0 && !check_settings(test)) {
         return false;
     }
+    verdict->idle_start =
+        smoke_why_clients_idle(test->type, &test->request.set);
+    if (verdict->idle_start != NULL) {
+        return true;
+    }
     if (budget->runs == TEST_REQUIRED_RUNS) {
         budget->runs = test->plan.required_runs;
     }

@@ -181,6 +181,9 @@ void test_take_run(struct test *test, const struct test_source *source,
     if (kind != TOPIC_FOLLOW_UP) {
         verdict->digest += hash_of(source->name, outcome);
         property_counts_add(&verdict->properties, &outcome->properties);
+        if (outcome->properties.evaluated[SIM_PROGRESS] > 0) {
+            verdict->scope.untested &= ~(uint32_t)SCOPE_PROGRESS;
+        }
         lines_add(&verdict->lines, &outcome->lines);
         for (size_t i = 0; i < RUN_COUNTS; i++) {
             /* A composed run tests much besides the fault that may stay. */

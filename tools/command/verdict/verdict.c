@@ -236,6 +236,9 @@ test_why_undecided(const struct test_verdict *verdict)
     if (verdict->is_cut_short) {
         return TEST_CUT_SHORT;
     }
+    if (verdict->idle_start != NULL) {
+        return TEST_IDLE_START;
+    }
     if (verdict->is_missing_shards) {
         return TEST_SHARDS_MISSING;
     }
@@ -300,5 +303,6 @@ void test_verdict_clear(struct test_verdict *verdict)
     free(verdict->omitted);
     lines_clear(&verdict->lines);
     free(verdict->node);
+    free(verdict->idle_start);
     *verdict = (struct test_verdict){.node = NULL};
 }

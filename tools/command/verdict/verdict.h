@@ -81,6 +81,8 @@ struct test_verdict {
     bool is_missing_shards; /* Whether `merge` lacks some. Not in reports. */
     bool is_cut_short; /* Whether an interrupt or an error ended the test. */
     bool has_error;    /* Whether that was an error, such as a bad file. */
+    /* Why nothing worked in the first run, which had no faults; or NULL. */
+    char *idle_start;
     uint64_t runs[TEST_MAX_TOPICS];    /* Runs made, by topic. */
     struct property_counts properties; /* Checks per property; no attacks. */
     /* Counts of unusual events, like unreadable replies, by kind and topic. */
@@ -175,6 +177,7 @@ size_t test_n_failing_causes(const struct test_verdict *verdict);
 enum test_undecided_reason {
     TEST_DECIDED,              /* The test has passed or failed. */
     TEST_CUT_SHORT,            /* An interrupt or an error ended the test. */
+    TEST_IDLE_START,           /* Nothing worked even without faults. */
     TEST_SHARDS_MISSING,       /* The merged reports lack some shards. */
     TEST_OLD_REPORT,           /* A report predates required runs. */
     TEST_REQUIRED_UNFINISHED,  /* Some required runs were not made. */

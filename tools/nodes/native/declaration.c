@@ -165,6 +165,20 @@ static void put_items(struct sim_json_writer *line, const char *key,
 #define PUT_LIST(line, key, ...)                                               \
     put_items(line, key, (const struct item[]){__VA_ARGS__, {0}})
 
+static void put_client_programs(struct sim_json_writer *line)
+{
+    bool reports = false;
+    sim_json_open_list(line, "client_programs");
+    for (uint32_t i = 0; i < programs_of_run().n_items; i++) {
+        const struct sim_server_program *program = &programs_of_run().items[i];
+        sim_json_put_bool(line, NULL, program->after_start);
+        reports |= !program->after_start &&
+                   (program->history || program->success != NULL);
+    }
+    sim_json_close_list(line);
+    sim_json_put_bool(line, "client_successes", reports);
+}
+
 void declaration_put(struct sim_json_writer *line)
 {
     bool forms = source.formed_into != NULL;
@@ -211,11 +225,7 @@ void declaration_put(struct sim_json_writer *line)
     PUT_LIST(line, "service", {"write", serves}, {"read", serves},
              {"append", serves && calls[SIM_SERVER_APPEND].is_given},
              {"delete", serves && calls[SIM_SERVER_DELETE].is_given});
-    sim_json_open_list(line, "client_programs");
-    for (uint32_t i = 0; i < programs_of_run().n_items; i++) {
-        sim_json_put_bool(line, NULL, programs_of_run().items[i].after_start);
-    }
-    sim_json_close_list(line);
+    put_client_programs(line);
     sim_json_put_bool(line, "stale_reads",
                       serves && settings.client.stale_reads);
     PUT_LIST(line, "shows", {"role", shows}, {"log", shows}, {"commit", shows},

@@ -73,7 +73,7 @@ static char **environment(void)
     char *preloaded = template_expand(
         or_default(configured_variable("LD_PRELOAD"), ""), incarnation.node);
     size_t count = settings.environment.n_items;
-    char **all = sim_calloc(count + 8, sizeof *all);
+    char **all = sim_calloc(count + 12, sizeof *all);
     char **next = all;
     for (size_t i = 0; i < count; i++) {
         char *value = template_expand(given[i].text, incarnation.node);
@@ -91,6 +91,11 @@ static char **environment(void)
                   : sim_format("RAFTSIM_PROGRAM=%u",
                                sim_program_at(machine.node, machine.nodes));
     *next++ = sim_strdup("HOME=/cwd");
+    /* A line that reports a success has to show at once. */
+    if (programs_own() != NULL && programs_own()->success != NULL &&
+        configured_variable("PYTHONUNBUFFERED") == NULL) {
+        *next++ = sim_strdup("PYTHONUNBUFFERED=1");
+    }
     /* A short incarnation has a small heap, which Go would collect again and
      * again. */
     if (configured_variable("GOGC") == NULL) {

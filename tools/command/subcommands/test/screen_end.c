@@ -12,6 +12,7 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/report/implementation.h"
+#include "tools/command/report/scope.h"
 #include "tools/command/subcommands/test/screen.h"
 #include "tools/command/verdict/verdict.h"
 
@@ -139,6 +140,10 @@ struct test_last_line test_last_line_of(const struct test_verdict *verdict,
         end.style = TERMINAL_GOOD;
     }
     test_add_count(&end.line, test_verdict_runs(verdict), "run");
+    if (end.style == TERMINAL_GOOD &&
+        (verdict->scope.untested & SCOPE_SUCCESS) != 0) {
+        sim_text_put(&end.line, "; " SCOPE_NO_SUCCESS ", so add \"success\"");
+    }
     add_deviations(&end, verdict);
     add_known_causes(&end, verdict);
     add_waived_checks(&end, verdict);

@@ -1,11 +1,13 @@
 #include "tools/nodes/native/client/programs.h"
 
+#include <fnmatch.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "sim/base/json_write.h"
 #include "sim/base/text.h"
+#include "sim/history_formats/formats.h"
 #include "sim/kernel/machine_numbers.h"
 #include "sim/random/prng.h"
 #include "tools/nodes/native/client/forming.h"
@@ -20,10 +22,18 @@
 /* In hexadecimal digits, this much still fits into a line to raftsim. */
 #define MAX_HISTORY_MIB 16u
 
+/* Runtimes that buffer their output write at least so much at once. */
+#define BUFFER_BYTES 1024u
+
+#define MAX_LINE_BYTES ((size_t)1 << 20) /* The rest of a line is dropped. */
+
 static struct {
     bool faults_are_over;
-    int exit_code;           /* Valid once the incarnation `has_exited`. */
-    struct sim_text history; /* Standard output, if that is a history. */
+    int exit_code;            /* Valid once the incarnation `has_exited`. */
+    struct sim_text history;  /* Standard output, if that is a history. */
+    struct sim_text lines[2]; /* The unfinished line of stdout and stderr. */
+    uint64_t writes, reads;   /* Its successes in this incarnation. */
+    bool is_prompt; /* It printed the latest success without a buffer. */
 } own;
 
 struct sim_server_programs programs_of_run(void)
@@ -70,9 +80,58 @@ void programs_take_input(const cJSON *input)
     }
 }
 
+/* Counts the operations with a result. raftsim reports an invalid history. */
+static void count_operations(const struct sim_text *text)
+{
+    struct operations read = operations_new(text->bytes, text->size);
+    bool is_valid = formats_read(&read, &(struct data_value){0});
+    for (size_t i = 0; is_valid && i < read.count; i++) {
+        const struct operation *each = &read.items[i];
+        bool writes =
+            each->request.kind == SIM_HISTORY_WRITE || each->result.succeeded;
+        if (each->outcome == SIM_HISTORY_RETURNED) {
+            *(writes ? &own.writes : &own.reads) += 1;
+        }
+    }
+    operations_free(&read);
+}
+
+static void end_line(struct sim_text *line)
+{
+    if (line->size > 0 && line->bytes[line->size - 1] == '\r') {
+        line->bytes[--line->size] = '\0';
+    }
+    if (line->size > 0 && programs_own()->history) {
+        count_operations(line);
+    } else if (line->size > 0) {
+        own.writes += fnmatch(programs_own()->success, line->bytes, 0) == 0;
+    }
+    line->size = 0;
+}
+
+static void count_successes(struct sim_text *line, const char *data,
+                            size_t size)
+{
+    uint64_t before = own.writes;
+    for (size_t i = 0; i < size; i++) {
+        if (data[i] == '\n') {
+            end_line(line);
+        } else if (line->size < MAX_LINE_BYTES) {
+            bytes_add(line, data + i, 1);
+        }
+    }
+    if (own.writes > before) {
+        own.is_prompt = size < BUFFER_BYTES;
+    }
+}
+
 bool programs_take_output(int descriptor, const char *data, size_t size)
 {
-    if (!programs_own()->history || descriptor != STDOUT_FILENO) {
+    bool is_history = programs_own()->history && descriptor == STDOUT_FILENO;
+    if (is_history || programs_own()->success != NULL) {
+        count_successes(&own.lines[descriptor - 1], data, size);
+    }
+    if (!is_history) {
         return true;
     }
     bytes_add(&own.history, data, size);
@@ -98,6 +157,12 @@ static bool restarts(void)
 void programs_take_exit(int code)
 {
     own.exit_code = code;
+    end_line(&own.lines[0]);
+    end_line(&own.lines[1]);
+    /* An operation of a history may also take several lines. */
+    if (own.writes == 0 && own.history.size > 0) {
+        count_operations(&own.history);
+    }
     /* Runtimes use these codes after a panic or an uncaught exception. */
     if ((code == 1 || code == 2 || code == 101) && console_shows_crash() &&
         !restarts()) {
@@ -132,12 +197,20 @@ void programs_report(uint64_t clock_us)
     struct sim_json_writer *output = output_object();
     sim_json_open_object(output, "client_program");
     sim_json_put_number(output, "clock_us", clock_us);
+    sim_json_put_bool(output, "has_pattern", programs_own()->success != NULL);
+    sim_json_put_bool(output, "has_history", programs_own()->history);
+    sim_json_put_number(output, "writes", own.writes);
+    sim_json_put_number(output, "reads", own.reads);
+    sim_json_put_bool(output, "is_prompt", own.is_prompt);
     if (incarnation.has_exited) {
         char *lines = console_last_lines();
         sim_json_put_number(output, "exit_code", (uint64_t)own.exit_code);
         sim_json_put_bool(output, "restarts", restarts());
         sim_json_put_bytes(output, "last_lines", (uint8_t *)lines,
                            strlen(lines));
+        /* This leaves out the last comma. */
+        sim_json_put_bytes(output, "tried", (uint8_t *)traffic.tried.bytes,
+                           traffic.tried.size - (traffic.tried.size > 0));
         sim_text_put(&own.history, own.history.size > 0 ? "\n" : "");
         sim_json_put_bytes(output, "history",
                            (const uint8_t *)own.history.bytes,

@@ -6,6 +6,8 @@
 
 #include "tools/nodes/native/linux/sockets_internal.h"
 
+#define MAX_TRIED_BYTES 120u
+
 struct traffic traffic; /* what this node has done on the network */
 
 struct socket *socket_at(int descriptor, long *error)
@@ -100,9 +102,24 @@ struct address socket_address_of(uint32_t node, long port)
                             (uint16_t)port};
 }
 
+static void note_tried(struct address address, uint32_t node)
+{
+    struct sim_text *tried = &traffic.tried;
+    if (tried->size >= MAX_TRIED_BYTES) {
+        return;
+    }
+    struct sim_phrase item = sim_phrase(
+        " %s:%u%s,", inet_ntoa((struct in_addr){htonl(address.host)}),
+        address.port, is_remote(node) ? "" : " (not a node)");
+    if (tried->size == 0 || strstr(tried->bytes, item.text) == NULL) {
+        sim_text_put(tried, item.text);
+    }
+}
+
 uint32_t socket_route(struct address address)
 {
     uint32_t node = addresses_node_at(address);
+    note_tried(address, node);
     traffic.is_active = traffic.is_active || is_remote(node);
     if (!is_remote(node)) {
         traffic.unrouted.size = 0;

@@ -14,6 +14,7 @@ struct traffic {
     struct sim_set sent_to;   /* Nodes that it has sent to in this step. */
     bool has_dialed;          /* Has called connect() to one in this step. */
     struct sim_text ports;    /* Its bound ports, as in "80, 443". */
+    struct sim_text tried;    /* Its first peers, each as " IP:PORT,". */
     struct sim_text unrouted; /* Last "IP:PORT" that was no other node. */
 };
 

@@ -23,12 +23,16 @@ const ( // from the strongest to the weakest
 	watchResumable
 	watchReliable
 	watchBookmarkable
+	watchAtomic
 )
 
 // require notes a finding, which ends the program a little later. That leaves time to
-// see that the members disagree, which can break any other guarantee, and so is reported.
+// see what explains it, which is then reported: members that disagree can break any other
+// guarantee, and a revision that comes in two parts first looks like a gap.
 func (g guarantee) require(holds bool, format string, arguments ...any) {
-	if !holds && (known.broken == 0 || g == oneHistory && known.broken != g) {
+	isGap := known.broken == watchResumable || known.broken == watchReliable
+	explains := g == oneHistory && known.broken != g || g == watchAtomic && isGap
+	if !holds && (known.broken == 0 || explains) {
 		known.broken, known.finding = g, fmt.Sprintf(format, arguments...)
 		log.Print(known.finding)
 		time.AfterFunc(3*time.Second, exit)
@@ -50,6 +54,51 @@ func put(kv *mvccpb.KeyValue) string {
 	return fmt.Sprintf("%.7s (version %d since %d)", kv.Value, kv.Version, kv.CreateRevision)
 }
 
+// A sentValue is what one write puts. No other write has that value.
+type sentValue struct {
+	keys     map[string]bool
+	revision int64 // where a reply has shown it, 0 if none has, or notApplied
+}
+
+const notApplied = -1 // the comparison of its transaction has failed
+
+func newValue() string {
+	known.Lock()
+	defer known.Unlock()
+	known.writes++
+	return fmt.Sprintf("v%06d", known.writes)
+}
+
+func noteSent(ops []etcd.Op) {
+	known.Lock()
+	defer known.Unlock()
+	sent := &sentValue{keys: map[string]bool{}}
+	for _, op := range ops {
+		if op.IsPut() {
+			sent.keys[string(op.KeyBytes())] = true
+			known.sent[string(op.ValueBytes())] = sent
+		}
+	}
+}
+
+// reportsPut records a value. One write must have sent it for that key, and that write
+// takes effect at most once, even if it has timed out.
+func (w witness) reportsPut(at place, kv *mvccpb.KeyValue) {
+	sent := known.sent[string(kv.Value)]
+	seen := fmt.Sprintf("%s at revision %d: %s says %.7s", at.key, at.revision, w.name, kv.Value)
+	if sent == nil || !sent.keys[at.key] {
+		oneHistory.require(false, "%s, but no write has sent that value for it", seen)
+	} else if sent.revision == 0 {
+		sent.revision = at.revision
+	} else if sent.revision == notApplied {
+		oneHistory.require(false, "%s, but the comparison of that write has failed", seen)
+	} else {
+		oneHistory.require(sent.revision == at.revision,
+			"%s, but that write has made revision %d", seen, sent.revision)
+	}
+	w.reports(at, put(kv))
+}
+
 type place struct {
 	revision int64
 	key      string
@@ -66,12 +115,15 @@ type witness struct {
 var known = struct {
 	sync.Mutex
 	change    map[place]string
-	witness   map[place]witness // the one with the strongest guarantee
-	latest    int64             // the highest revision in a reply to a transaction
-	compacted int64             // the revision of the last acknowledged compaction
-	broken    guarantee         // the one to report, or 0
-	finding   string            // how it was broken
-}{change: map[place]string{}, witness: map[place]witness{}, latest: 1, compacted: 1}
+	witness   map[place]witness     // the one with the strongest guarantee
+	sent      map[string]*sentValue // by value
+	writes    int                   // how many have been sent
+	latest    int64                 // the highest revision in a reply to a transaction
+	compacted int64                 // the revision of the last acknowledged compaction
+	broken    guarantee             // the one to report, or 0
+	finding   string                // how it was broken
+}{change: map[place]string{}, witness: map[place]witness{}, sent: map[string]*sentValue{},
+	latest: 1, compacted: 1}
 
 // drawRevision returns the latest revision, and one that is not later. That is often
 // at an end of the history that etcd still has, and sometimes compacted.
@@ -121,7 +173,7 @@ func (w witness) shows(revision int64, state map[string]*mvccpb.KeyValue) {
 			for ; at.revision > kv.ModRevision; at.revision-- {
 				w.reports(at, unchanged)
 			}
-			w.reports(at, put(kv))
+			w.reportsPut(at, kv)
 			continue
 		}
 		for known.change[at] == unchanged {
@@ -150,6 +202,13 @@ func checkTransaction(name string, ops []etcd.Op, reply *etcd.TxnResponse, lates
 	oneHistory.require(reply.Succeeded == holds, "%s took the wrong branch", name)
 	linearizable.require(revision >= latest, "%s saw revision %d, after %d had been reached",
 		name, revision, latest)
+	for _, op := range ops[len(reply.Responses):] {
+		if sent := known.sent[string(op.ValueBytes())]; sent != nil {
+			oneHistory.require(sent.revision <= 0,
+				"the comparison of %s failed, but it has made revision %d", name, sent.revision)
+			sent.revision = notApplied
+		}
+	}
 	changed := map[place]bool{}
 	for i, op := range ops[1:len(reply.Responses)] {
 		at := place{revision, string(op.KeyBytes())}
@@ -160,7 +219,7 @@ func checkTransaction(name string, ops []etcd.Op, reply *etcd.TxnResponse, lates
 		if op.IsGet() {
 			w.shows(past, result(1+i))
 		} else if op.IsPut() {
-			w.reports(at, put(&kv))
+			w.reportsPut(at, &kv)
 			changed[at] = true
 		} else if before[at.key] != nil {
 			w.reports(at, deleted)
@@ -169,6 +228,7 @@ func checkTransaction(name string, ops []etcd.Op, reply *etcd.TxnResponse, lates
 	}
 	known.latest = max(known.latest, revision)
 	if len(changed) > 0 {
+		log.Printf("%s made revision %d", name, revision) // the "success" of the server's file
 		w.reportsOnly(revision, revision, changed)
 		revision--
 	}

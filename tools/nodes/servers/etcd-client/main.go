@@ -70,7 +70,7 @@ func read(ctx context.Context, m *etcd.Client) {
 }
 
 func write(ctx context.Context, m *etcd.Client) {
-	value := fmt.Sprintf("v%06x", rand.Intn(1<<24)) + padding
+	value := newValue() + padding
 	var ops []etcd.Op
 	for _, i := range rand.Perm(len(keys))[:1+rand.Intn(2)] {
 		if uses.deletes && oneIn(2) {
@@ -79,6 +79,7 @@ func write(ctx context.Context, m *etcd.Client) {
 			ops = append(ops, etcd.OpPut(keys[i], value))
 		}
 	}
+	noteSent(ops)
 	transact(ctx, m, "write "+value[:7], ops, uses.mixedWrites && oneIn(8))
 }
 
@@ -96,7 +97,7 @@ func defragment(ctx context.Context, m *etcd.Client) {
 	pb.NewMaintenanceClient(m.ActiveConnection()).Defragment(ctx, &pb.DefragmentRequest{})
 }
 
-// repeat starts requests at random *etcd.Clients, on average one in each period. It does not
+// repeat starts requests at random members, on average one in each period. It does not
 // wait for replies, so a member that hangs does not keep requests from the others.
 func repeat(request func(context.Context, *etcd.Client), period time.Duration) {
 	for {
@@ -111,6 +112,7 @@ func repeat(request func(context.Context, *etcd.Client), period time.Duration) {
 
 func main() {
 	log.SetOutput(os.Stderr) // etcd's packages redirect it
+	log.SetFlags(0)          // raftsim gives each line its time
 	if len(os.Args) != 2 {
 		log.Fatal("usage: etcd-client HOST:PORT,...")
 	}

@@ -15,12 +15,30 @@ import (
 // A watch is on all keys.
 type watch struct {
 	name  string
-	open  bool  // the server has created it, and not canceled it
-	start int64 // the first revision that it asked for
-	next  int64 // the first revision that it has not heard of
+	open  bool           // the server has created it, and not canceled it
+	start int64          // the first revision that it asked for
+	next  int64          // the first revision that it has not heard of
+	last  map[place]bool // the events of its latest response that had any
+}
+
+// checkAtomic looks for the rest of a revision of which the last response had a part.
+func (w *watch) checkAtomic(events []*mvccpb.Event) {
+	if len(events) == 0 {
+		return
+	}
+	first := place{events[0].Kv.ModRevision, string(events[0].Kv.Key)}
+	for _, key := range keys {
+		watchAtomic.require(w.last[first] || !w.last[place{first.revision, key}],
+			"%s got revision %d in two responses", w.name, first.revision)
+	}
+	w.last = map[place]bool{}
+	for _, event := range events {
+		w.last[place{event.Kv.ModRevision, string(event.Kv.Key)}] = true
+	}
 }
 
 func (w *watch) check(reply *pb.WatchResponse) {
+	w.checkAtomic(reply.Events)
 	// After a finding, a watch would only add its consequences.
 	if reply.Created || reply.Canceled || !w.open || known.broken != 0 {
 		w.open = reply.Created && !reply.Canceled
@@ -33,11 +51,12 @@ func (w *watch) check(reply *pb.WatchResponse) {
 		gaps.guarantee = watchResumable
 	}
 	for _, event := range reply.Events {
-		at, change := place{event.Kv.ModRevision, string(event.Kv.Key)}, put(event.Kv)
+		at := place{event.Kv.ModRevision, string(event.Kv.Key)}
 		if event.Type == mvccpb.DELETE {
-			change = deleted
+			witness{w.name, oneHistory}.reports(at, deleted)
+		} else {
+			witness{w.name, oneHistory}.reportsPut(at, event.Kv)
 		}
-		witness{w.name, oneHistory}.reports(at, change)
 		watchStart.require(at.revision >= w.start, "%s got revision %d", w.name, at.revision)
 		watchOrdered.require(at.revision >= last && !changed[at],
 			"%s went back from revision %d to %d", w.name, w.next-1, at.revision)

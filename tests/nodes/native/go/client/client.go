@@ -25,8 +25,11 @@ func ask(method string, server, key int) int { // Returns the HTTP status, or 0.
 func main() {
 	go func() { io.ReadAll(os.Stdin); os.Exit(0) }() // The faults are over.
 	for key := 0; ; key++ {
-		if ask("PUT", key, key) == 200 && ask("GET", key+key/7, key) == 404 {
-			log.Fatalf("key %d was written, but is missing", key)
+		if ask("PUT", key, key) == 200 {
+			fmt.Println("wrote key", key)
+			if ask("GET", key+key/7, key) == 404 {
+				log.Fatalf("key %d was written, but is missing", key)
+			}
 		}
 		time.Sleep(20 * time.Millisecond)
 	}
