@@ -247,7 +247,9 @@ static bool take_effect(struct sim_injector *injector,
                         const struct active_fault *fault)
 {
     const struct fault_handler *handler = injector__handler(fault->action);
-    if (!handler->is_silent) {
+    bool is_unsent = injector->cluster->traits.lacks_service &&
+                     sim_action_effect(fault->action) == SIM_EFFECT_CLIENT;
+    if (!handler->is_silent && !is_unsent) {
         sim_cluster_report(injector->cluster, fault->event);
     }
     if (handler->apply != NULL) {

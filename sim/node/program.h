@@ -181,9 +181,10 @@ struct sim_client_step {
     bool has_exited; /* The fields below are set only if it has. */
     uint32_t exit_code;
     bool restarts; /* The exit is no finding, and the program starts again. */
-    const char *last_line, *last_lines; /* The end of what it has printed. */
-    const char *tried;   /* Its first peers, as " IP:PORT, IP:PORT", or "". */
-    const char *history; /* The operations that it has printed, or "". */
+    const char *meaning;   /* What the server's file calls that code, or "". */
+    const char *last_line; /* The last sentence that it has printed, or "". */
+    const char *tried;     /* Its first peers, as " IP:PORT, IP:PORT", or "". */
+    const char *history;   /* The operations that it has printed, or "". */
 };
 
 /* The room for the cause of a crash, in bytes. */

@@ -440,17 +440,38 @@ static const struct sim_key program_keys[] = {
      .max = MAX_EXIT_CODE,
      .text = "Exit codes after which it starts again. Any other code but 0 is "
              "a finding."},
+    {"exit_codes", &pairs, OF_PROGRAM(exit_codes),
+     .text = "An object that says what the exit code of each finding means, "
+             "such as `{\"10\": \"a write is lost\"}`. Reports quote that."},
     {"after_start", &scenario__flag, OF_PROGRAM(after_start),
      .text = "`true` if it runs after each start of `{node}`, until it exits "
              "with 0."},
     {0},
 };
 
+static void check_exit_codes(struct scenario_reader *reader,
+                             const struct sim_json_value *codes)
+{
+    if (codes == NULL || codes->kind != SIM_JSON_OBJECT) {
+        return;
+    }
+    SIM_JSON_FOR_EACH (each, &reader->json, codes) {
+        const char *name = sim_json_key(each);
+        if (name[0] < '1' || name[strspn(name, "0123456789")] != '\0' ||
+            strtoul(name, NULL, 10) > MAX_EXIT_CODE) {
+            sim_json_refuse_key(&reader->json, each,
+                                "write an exit code from 1 to %d as the key",
+                                MAX_EXIT_CODE);
+        }
+    }
+}
+
 static void check_program(struct scenario_reader *reader,
                           const struct sim_json_value *value, void *out)
 {
     const struct sim_server_program *given = out;
     const struct sim_json_value *success = get(reader, value, "success");
+    check_exit_codes(reader, get(reader, value, "exit_codes"));
     if (success != NULL && given->after_start) {
         sim_json_refuse_key(&reader->json, success,
                             "a program with \"after_start\" tests nothing; "

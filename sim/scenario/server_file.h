@@ -31,6 +31,7 @@ struct sim_server_program {
     bool history;        /* It prints its operations, for raftsim to check. */
     const char *success; /* Matches the line that it prints after a write. */
     struct sim_server_codes restart_on_exit; /* These are no finding. */
+    struct sim_server_pairs exit_codes; /* What each code of a finding means. */
 };
 
 struct sim_server_programs {

@@ -40,6 +40,7 @@ struct client_programs {
     uint64_t day_offset_us;  /* Time of day minus the clock, for all of them. */
     struct sim_text history; /* The operations that they have printed. */
     const char *gap; /* What the end of the run left unchecked, or NULL. */
+    char *headline;  /* That of the first finding, or NULL. */
     struct sim_text remark; /* The result of sim_client_programs_gap(). */
     /* When a write and a read were last reported to have succeeded, or 0. */
     uint64_t written_us, read_us;
@@ -204,22 +205,30 @@ static void take_exit(struct sim_cluster *cluster,
                       struct client_machine *machine,
                       const struct sim_client_step *step)
 {
+    struct client_programs *all = programs_of(cluster);
+    bool is_tested = !step->restarts && machine->hook_of == SIM_NONE;
+    bool is_finding = is_tested && step->exit_code != 0;
+    const char *quoted = is_finding ? step->meaning : step->last_line;
     char *text =
         sim_format("client program %u exits with %u%s%s", machine->program,
-                   step->exit_code, step->last_line[0] != '\0' ? ": " : "",
-                   step->last_line);
+                   step->exit_code, quoted[0] != '\0' ? ": " : "", quoted);
     SIM_REPORT(cluster, SIM_WORLD_TEXT, .text = text);
     free(text);
-    sim_text_put(&programs_of(cluster)->history, step->history);
+    sim_text_put(&all->history, step->history);
     free(machine->last_words);
     machine->last_words = sim_format(
         ". It %s%s%s%s",
         step->tried[0] != '\0' ? "tried" : "addressed no machine", step->tried,
         step->last_line[0] != '\0' ? ". Its last line was: " : "",
         step->last_line);
-    if (!step->restarts && machine->hook_of == SIM_NONE &&
-        (has_worked(machine) || step->exit_code != 0)) {
+    if (is_finding && cluster->client_exit_code == 0) {
+        quoted = step->last_line[0] != '\0' ? step->last_line : step->meaning;
         cluster->client_exit_code = step->exit_code;
+        all->headline = quoted[0] != '\0' ? sim_format("Client program %u: %s",
+                                                       machine->program, quoted)
+                                          : NULL;
+    }
+    if (is_finding || (is_tested && has_worked(machine))) {
         observers__client_exit(cluster, machine->program, step);
     }
     bool restarts = step->restarts; /* The process owns `step`. */
@@ -470,6 +479,11 @@ static const struct client_machine *find_idle(const struct sim_cluster *cluster)
     return NULL;
 }
 
+const char *sim_client_programs_headline(const struct sim_cluster *cluster)
+{
+    return programs_of(cluster) != NULL ? programs_of(cluster)->headline : NULL;
+}
+
 bool sim_client_programs_are_idle(const struct sim_cluster *cluster)
 {
     return find_idle(cluster) != NULL;
@@ -549,6 +563,7 @@ void client_programs__free(struct sim_cluster *cluster)
         free(machine->last_words);
     }
     if (programs_of(cluster) != NULL) {
+        free(programs_of(cluster)->headline);
         free(programs_of(cluster)->remark.bytes);
         free(programs_of(cluster)->history.bytes);
         free(programs_of(cluster));

@@ -38,6 +38,9 @@ bool sim_client_programs_were_refused(const struct sim_cluster *cluster,
  * reported a success although it can, or no node has sent any data to it. */
 bool sim_client_programs_are_idle(const struct sim_cluster *cluster);
 
+/* Returns the first finding of a tester, in its own words, or NULL. */
+const char *sim_client_programs_headline(const struct sim_cluster *cluster);
+
 /* Returns a remark on what the testers have left unchecked, or NULL. It is
  * valid until the next call. */
 const char *sim_client_programs_gap(const struct sim_cluster *cluster);

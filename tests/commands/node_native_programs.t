@@ -41,8 +41,10 @@ Client programs under the native kit. tests/nodes/native/client.c says what each
   $ failure calm.json
   client_programs.exit_code: 10
   [1]
-  $ alone "$(program check), $(program exit 7)"; run calm.json | unwrap | pick -o 'client program 2 exited with .* 7 FAILED'
-  client program 2 exited with 7: first line. Its last lines were: first line | 7 FAILED
+  $ alone "$(program check), $(program exit 7)"; run calm.json | pick -A2 'Client program 2 printed' | sed 's/step [0-9]*: //'
+  Client program 2 printed last:
+  first line
+  7
   [1]
   $ for name in 'client_programs.exit_code: 7' client_programs.exit_code client_programs 'client_programs.exit_code: 8'; do
   >   run calm.json --allow "$name" -q >/dev/null; echo $?; done
@@ -50,6 +52,31 @@ Client programs under the native kit. tests/nodes/native/client.c says what each
   0
   0
   1
+
+## The explanation has the whole sentence, and ends where the program first printed it
+
+The scenario's requests are not sent, because the file has no `client`.
+
+  $ sentence="$(printf 'a long sentence, %.0s' 1 2 3 4 5 6)and its end"
+  $ alone "$(program find "'$sentence'" "$success"', "exit_codes": {"12": "a key is odd"}')"
+  $ sed -i 's/\[150, 300\]/[300, 600]/' mine.json; refusing full
+  $ scenario '"faults": [{"at": "0s", "propose": {"to": 1, "key": "k", "value": "v"}}, {"at": "0s", "crash": 2}]' >asked.json
+  $ raftsim explain asked.json --node mine.json >told
+  $ pick '^ *Client program 1|^\[' <told | sed 's/^\[[ 0-9.]*\] *[0-9]*//; s/\(a long sentence, \)\{6\}/... /' | squeeze
+  Client program 1: ... and its end
+  -- crash: node 2 (/faults/1)
+  1 > GET /keys/any HTTP/1.1
+  c1 > before it
+  c1 FINDING: ... and its end
+  -- client program 1 exits with 12: a key is odd
+  $ unwrap <told | pick -o 'exited with 12 .a key is odd.|one second in this table is [0-9.]+ seconds'
+  one second in this table is 2.00 seconds
+  exited with 12 (a key is odd)
+  $ raftsim run asked.json --node mine.json --json 2>/dev/null | python3 -c 'import json, sys
+  > run = json.load(sys.stdin); lines = run["diagnosis"]["printed"][0]
+  > print(run["violation"]["headline"][-11:], lines["program"], lines["ends_at_finding"], lines["lines"][0])'
+  and its end 1 True before it
+  [1]
 
 ## A finding is saved, shrunk, replayed and explained (all)
 
@@ -177,7 +204,7 @@ A single run gets a remark, and the program's checks are not said to hold.
   printed no line that matches its "success", so the run does not count
   AS EXPECTED
 
-## Without "success", a pass says that nothing is known to have worked
+## Without "success", a pass says that nothing is known to have worked (all)
 
   $ alone "$(program check)"; refusing errors
   $ raftsim test --node mine.json --runs required --shard 1/50 --json report.json 2>/dev/null | tail -n 1 | sed 's/[0-9]* runs*/N runs/'
@@ -188,7 +215,7 @@ A single run gets a remark, and the program's checks are not said to hold.
   nothing shows that an operation worked
   add "success"
 
-## A program's successes show progress, or its lack
+## A program's successes show progress, or its lack (all)
 
   $ for kind in "check|$success" "flush|$history"; do
   >   alone "$(program "${kind%|*}" '' "${kind#*|}")"; verdict crash.json | grep -v Linear
@@ -256,8 +283,11 @@ The server is not blamed if a program has stopped asking, or if its output waits
   $ alone "$(program check '' '"after_start": true')"; check
   /programs: nothing could be checked; add a program without "after_start", or a "client"
   [2]
-  $ for keys in '"success": "*"' "$success, $history" "$success, \"after_start\": true"; do
+  $ for keys in '"exit_codes": {"0": "x", "256": "y", "ten": "z"}' '"success": "*"' "$success, $history" "$success, \"after_start\": true"; do
   >   beside "$(program check '' "$keys")"; check; done
+  /programs/0/exit_codes/0: write an exit code from 1 to 255 as the key
+  /programs/0/exit_codes/256: write an exit code from 1 to 255 as the key
+  /programs/0/exit_codes/ten: write an exit code from 1 to 255 as the key
   /programs/0/success: this pattern cannot tell a success from an error; write words of the line, such as "wrote *"
   /programs/0/success: the "history" shows the successes already; leave this key out
   /programs/0/success: a program with "after_start" tests nothing; leave this key out

@@ -158,6 +158,16 @@ static int exit_when_served(void)
     return (int)strtol(argument, NULL, 10);
 }
 
+static int find_and_go_on(void)
+{
+    ask_until_served("GET", "any", "");
+    fprintf(stderr, "before it\n%s\n", argument);
+    usleep(300000);
+    ask("GET", "later", "");
+    fprintf(stderr, "after it\n%s\nwrote more\n", argument);
+    return 12;
+}
+
 static int crash(void)
 {
     abort();
@@ -202,6 +212,7 @@ static const struct {
     {"stale", print_stale_read}, /* makes up a history that fits no order */
     {"once", ask_once},          /* exits with 1 unless one write works */
     {"exit", exit_when_served}, /* prints ARGUMENT, and exits with its number */
+    {"find", find_and_go_on},   /* prints ARGUMENT twice, and exits with 12 */
     {"crash", crash},
     {"deaf", ignore_input},     /* never ends */
     {"init", make_secret},      /* stores a number, and keeps it in a file */

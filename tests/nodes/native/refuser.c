@@ -60,6 +60,7 @@ int main(int argc, char **argv)
         int stream = accept(listener, NULL, NULL);
         if (poll(&(struct pollfd){stream, POLLIN, 0}, 1, 100) > 0 &&
             read(stream, request, sizeof request - 1) > 0) {
+            fprintf(stderr, "%.*s\n", (int)strcspn(request, "\r"), request);
             answer(stream, argv[2], request);
         }
         close(stream);

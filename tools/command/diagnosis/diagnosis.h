@@ -60,9 +60,11 @@ struct diagnosis_thread {
     bool is_suspect; /* Stuck, panicked, or catch a non-network error. */
 };
 
-/* The last lines that a node has printed. */
+/* The last lines that a node or a client program has printed. */
 struct diagnosis_printed {
-    uint32_t node;
+    uint32_t node;        /* SIM_NONE for a client program. */
+    uint32_t program;     /* The number of the client program, or 0. */
+    bool ends_at_finding; /* Lines after a program's finding are left out. */
     const char **lines;
     size_t n_lines;
     uint64_t *steps; /* The step of each line; NULL if they are not known. */
@@ -92,7 +94,8 @@ struct diagnosis {
     const char *hint; /* A sentence on how to get a missing line, or NULL. */
     struct diagnosis_thread *threads; /* Waiting or failing; worst first. */
     size_t n_threads;
-    struct diagnosis_printed *printed; /* After a crash, only that node's. */
+    /* Those of client programs come first. After a crash, only that node's. */
+    struct diagnosis_printed *printed;
     size_t n_printed;
     struct diagnosis_memory memory; /* Owner of all that the fields point to. */
 };
@@ -158,6 +161,10 @@ void diagnosis_print_statement(const struct diagnosis *diagnosis, FILE *out);
  * holder of a lock. With `with_ordinary`, it also prints the other threads. */
 void diagnosis_print_threads(const struct diagnosis *diagnosis,
                              bool with_ordinary, FILE *out);
+
+/* Returns a shallow copy without the nodes' lines, if it has those of a client
+ * program. */
+struct diagnosis diagnosis_prefer_programs(struct diagnosis diagnosis);
 
 /* Prints up to `max_lines` of the last lines that each node has printed. */
 void diagnosis_print_printed(const struct diagnosis *diagnosis,

@@ -109,6 +109,10 @@ static void put_node_output(struct sim_json_writer *json,
 {
     sim_json_open_object(json, NULL);
     sim_json_put_number(json, "node", printed->node);
+    if (printed->program > 0) {
+        sim_json_put_number(json, "program", printed->program);
+    }
+    json_put_if_true(json, "ends_at_finding", printed->ends_at_finding);
     json_put_strings(
         json, "lines",
         &(struct strvec){.items = printed->lines, .count = printed->n_lines});
@@ -288,6 +292,9 @@ static void read_node_outputs(struct diagnosis *diagnosis, const cJSON *list)
         struct diagnosis_printed *printed =
             &diagnosis->printed[diagnosis->n_printed++];
         printed->node = node_id_or_none(json_member(object, "node"));
+        printed->program = node_id_or_none(json_member(object, "program"));
+        printed->ends_at_finding =
+            cJSON_IsTrue(json_member(object, "ends_at_finding")) != 0;
         printed->lines =
             read_lines(memory, json_member(object, "lines"), &printed->n_lines);
         printed->steps =

@@ -2,35 +2,61 @@
  * run, so a step that does not end is not waited for again. */
 #include "tools/command/program/notes.h"
 
+#include "sim/node/traits.h"
 #include "tools/command/diagnosis/crash.h"
 #include "tools/command/diagnosis/internal.h"
 #include "tools/command/guard/guard.h"
 
-static void add_printed(struct diagnosis *diagnosis,
-                        const struct program_notes *notes)
+/* Adds the last lines of a source, up to the line `until` unless it is NULL. */
+static void add_source(struct diagnosis *diagnosis,
+                       const struct program_notes *notes, uint32_t source,
+                       const struct program_line *until)
 {
     struct diagnosis_memory *memory = &diagnosis->memory;
-    diagnosis->printed =
-        diagnosis__new(memory, SIM_MAX_NODES, sizeof *diagnosis->printed);
-    for (uint32_t node = 1; node <= SIM_MAX_NODES; node++) {
-        const struct program_line *lines[PROGRAM_LAST_LINES];
-        size_t count = program_notes_last_lines(notes, node, NULL, lines,
-                                                PROGRAM_LAST_LINES);
-        if (count == 0 ||
-            (notes->failed_node != SIM_NONE && node != notes->failed_node)) {
-            continue;
-        }
+    const struct program_line *lines[PROGRAM_LAST_LINES];
+    size_t count = program_notes_last_lines(notes, source, until, lines,
+                                            PROGRAM_LAST_LINES);
+    if (count == 0) {
+        return;
+    }
 
-        struct diagnosis_printed printed = {
-            .node = node,
-            .lines = diagnosis__new(memory, count, sizeof(char *)),
-            .steps = diagnosis__new(memory, count, sizeof(uint64_t)),
-            .n_lines = count};
-        for (size_t i = 0; i < count; i++) {
-            printed.lines[i] = diagnosis__copy(memory, lines[i]->text);
-            printed.steps[i] = lines[i]->step;
+    uint32_t program = program_client_of_source(source);
+    struct diagnosis_printed printed = {
+        .node = program == 0 ? source : SIM_NONE,
+        .program = program,
+        .ends_at_finding = until != NULL,
+        .lines = diagnosis__new(memory, count, sizeof(char *)),
+        .steps = diagnosis__new(memory, count, sizeof(uint64_t)),
+        .n_lines = count};
+    for (size_t i = 0; i < count; i++) {
+        printed.lines[i] = diagnosis__copy(memory, lines[i]->text);
+        printed.steps[i] = lines[i]->step;
+    }
+    diagnosis->printed[diagnosis->n_printed++] = printed;
+}
+
+static void add_printed(struct diagnosis *diagnosis,
+                        const struct sim_node_type *type,
+                        const struct sim_result *result)
+{
+    const struct program_notes *notes = program_notes(type);
+    const struct program_line *until = program_notes_finding(notes);
+    bool are_only_clients =
+        sim_traits_of(type).lacks_service && notes->failed_node == SIM_NONE;
+    if (until != NULL && until->time_us == result->time_us) {
+        until = NULL; /* The program has exited at once. */
+    }
+    diagnosis->printed = diagnosis__new(&diagnosis->memory, PROGRAM_LAST_SOURCE,
+                                        sizeof *diagnosis->printed);
+    for (uint32_t program = 1; program <= PROGRAM_MAX_CLIENTS; program++) {
+        if (notes->finder > 0 ? program == notes->finder : are_only_clients) {
+            add_source(diagnosis, notes, PROGRAM_CLIENT_SOURCE(program), until);
         }
-        diagnosis->printed[diagnosis->n_printed++] = printed;
+    }
+    for (uint32_t node = 1; node <= SIM_MAX_NODES; node++) {
+        if (notes->failed_node == SIM_NONE || node == notes->failed_node) {
+            add_source(diagnosis, notes, node, until);
+        }
     }
 }
 
@@ -68,7 +94,7 @@ void diagnosis__add_notes(struct diagnosis *diagnosis,
     }
     crash_add_printed(diagnosis, guard_record());
     if (diagnosis->n_printed == 0 && notes->n_lines > 0) {
-        add_printed(diagnosis, notes);
+        add_printed(diagnosis, type, result);
     }
     if (notes->stack.n_frames > 0 &&
         diagnosis->statement.location.text == NULL) {

@@ -171,13 +171,27 @@ void diagnosis_print_threads(const struct diagnosis *diagnosis,
     }
 }
 
+struct diagnosis diagnosis_prefer_programs(struct diagnosis diagnosis)
+{
+    size_t count = 0;
+    while (count < diagnosis.n_printed &&
+           diagnosis.printed[count].program > 0) {
+        count++;
+    }
+    diagnosis.n_printed = count > 0 ? count : diagnosis.n_printed;
+    return diagnosis;
+}
+
 void diagnosis_print_printed(const struct diagnosis *diagnosis,
                              size_t max_lines, FILE *out)
 {
     for (size_t i = 0; i < diagnosis->n_printed && max_lines > 0; i++) {
         const struct diagnosis_printed *printed = &diagnosis->printed[i];
-        fprintf(out, "%*sNode %" PRIu32 " printed last:\n", INDENT, "",
-                printed->node);
+        bool is_node = printed->program == 0;
+        fprintf(out, "%*s%s %" PRIu32 " printed %s:\n", INDENT, "",
+                is_node ? "Node" : "Client program",
+                is_node ? printed->node : printed->program,
+                printed->ends_at_finding ? "up to the finding" : "last");
         for (size_t k = printed->n_lines > max_lines
                             ? printed->n_lines - max_lines
                             : 0;

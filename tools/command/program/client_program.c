@@ -22,22 +22,29 @@ static char *text_of(const struct program_output *output,
     return sim_answers_own(&output->node->answers, text);
 }
 
-/* Joins the lines by `joint`, without their indentation. Returns the last one
- * that is more than a word, such as the "FAIL" of a test in Go; or else the
- * first, or NULL. */
-static const char *join_lines(struct sim_text *joined, char *lines,
-                              const char *joint)
+/* Returns the last line that is more than a word, such as the "FAIL" of a test
+ * in Go; or else the first, or "". It changes `lines`. */
+static const char *last_sentence(char *lines)
 {
     const char *last = NULL;
-    sim_text_put(joined, "");
     for (char *line = strtok(lines, "\r\n"); line != NULL;
          line = strtok(NULL, "\r\n")) {
         terminal_make_plain(line, TERMINAL_ONE_LINE);
         line += strspn(line, " ");
-        sim_text_add(joined, "%s%s", last != NULL ? joint : "", line);
         last = last == NULL || strchr(line, ' ') != NULL ? line : last;
     }
-    return last;
+    return last != NULL ? last : "";
+}
+
+/* Joins the lines by bars, without their indentation. It changes `lines`. */
+static void join_lines(struct sim_text *joined, char *lines)
+{
+    for (char *line = strtok(lines, "\r\n"); line != NULL;
+         line = strtok(NULL, "\r\n")) {
+        terminal_make_plain(line, TERMINAL_ONE_LINE);
+        sim_text_add(joined, "%s%s", joined->size > 0 ? " | " : "",
+                     line + strspn(line, " "));
+    }
 }
 
 void program__take_client_step(const struct program_output *output)
@@ -49,9 +56,8 @@ void program__take_client_step(const struct program_output *output)
     if (object == NULL) {
         return;
     }
-    struct sim_text lines = {0};
-    const char *last =
-        join_lines(&lines, text_of(output, object, "last_lines"), " | ");
+    char *meaning = text_of(output, object, "meaning");
+    terminal_make_plain(meaning, TERMINAL_ONE_LINE);
     uint64_t wake_us = fields_number(json, output->top, "deadline_us");
     uint64_t clock_us = fields_number(json, object, "clock_us");
     node->client_step = (struct sim_client_step){
@@ -65,10 +71,15 @@ void program__take_client_step(const struct program_output *output)
         .has_exited = fields_get(json, object, "exit_code") != NULL,
         .exit_code = (uint32_t)fields_number_or(json, object, "exit_code", 0),
         .restarts = fields_is_true(json, object, "restarts"),
-        .last_line = last != NULL ? last : "",
-        .last_lines = sim_answers_own(&node->answers, lines.bytes),
+        .meaning = meaning,
+        .last_line = last_sentence(text_of(output, object, "last_lines")),
         .tried = text_of(output, object, "tried"),
         .history = text_of(output, object, "history")};
+    if (node->client_step.exit_code != 0 && !node->client_step.restarts) {
+        program_notes_add_finding(&node->program->notes,
+                                  node->child.client_program,
+                                  node->client_step.last_line);
+    }
 }
 
 const struct sim_client_step *program__client_step(const struct sim_node *base)
@@ -112,7 +123,7 @@ bool program__check_history(const char *history, struct sim_checker *checker)
     if (verdict.history != NULL && is_decided) {
         if (verdict.found.verdict == SIM_NOT_LINEARIZABLE) {
             verdict_add_contradiction(&text, &verdict);
-            join_lines(&line, text.bytes, " | ");
+            join_lines(&line, text.bytes);
         }
         sim_checker_client_history(checker, verdict.operations.count,
                                    line.bytes);

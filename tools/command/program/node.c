@@ -118,6 +118,7 @@ static bool begin_incarnation(struct sim_node *base,
     node->threads = start->threads;
     node->faults_are_over = start->faults_are_over;
     node->speed = clock_speed(node->program, start->usual);
+    node->program->notes.own_second_us = node->speed * 1000000 / PROGRAM_SPEED;
     /* Variables have only what the Raft has recovered, and no earlier vote. */
     if (!node->program->shows_variables) {
         node->hard_state = start->image->hard_state;

@@ -119,6 +119,48 @@ size_t program_notes_last_lines(const struct program_notes *notes,
     return count;
 }
 
+void program_notes_add_finding(struct program_notes *notes, uint32_t program,
+                               const char *sentence)
+{
+    if (notes->keeps_prints && notes->finder == 0) {
+        notes->finder = program;
+        snprintf(notes->finding, sizeof notes->finding, "%s", sentence);
+    }
+}
+
+/* Returns whether the line is the sentence, as far as both were kept. */
+static bool is_sentence(struct program_line line, const char *sentence)
+{
+    size_t size = strlen(line.text);
+    bool is_cut = size > PROGRAM_LINE_BYTES - sizeof "...";
+    line.text[is_cut ? size - strlen("...") : strcspn(line.text, "\r")] = '\0';
+    terminal_make_plain(line.text, TERMINAL_ONE_LINE);
+    const char *text = line.text + strspn(line.text, " ");
+    return strncmp(text, sentence, strlen(text) + !is_cut) == 0;
+}
+
+const struct program_line *
+program_notes_finding(const struct program_notes *notes)
+{
+    const struct program_line *lines[PROGRAM_KEPT_LINES];
+    const struct program_line *first = NULL;
+    const struct program_line *last = NULL;
+    size_t n_copies = 0;
+    if (notes->finder == 0) {
+        return NULL;
+    }
+    size_t count =
+        program_notes_last_lines(notes, PROGRAM_CLIENT_SOURCE(notes->finder),
+                                 NULL, lines, PROGRAM_KEPT_LINES);
+    for (size_t i = 0; i < count; i++) {
+        if (is_sentence(*lines[i], notes->finding)) {
+            first = n_copies++ == 0 ? lines[i] : first;
+            last = lines[i];
+        }
+    }
+    return n_copies == 2 ? first : last;
+}
+
 void program__note_failure(const struct program_node *node)
 {
     struct program_notes *notes = &node->program->notes;

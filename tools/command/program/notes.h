@@ -23,6 +23,12 @@
 #define PROGRAM_CLIENT_SOURCE(program) (SIM_MAX_NODES + (program))
 #define PROGRAM_LAST_SOURCE PROGRAM_CLIENT_SOURCE(PROGRAM_MAX_CLIENTS)
 
+/* Returns the client program that the source is, or 0 for a node. */
+static inline uint32_t program_client_of_source(uint32_t source)
+{
+    return source > SIM_MAX_NODES ? source - SIM_MAX_NODES : 0;
+}
+
 struct program_line {
     uint64_t step, time_us; /* When it was printed, in virtual time. */
     uint64_t number;        /* Its position among all lines of the run. */
@@ -44,6 +50,10 @@ struct program_notes {
     /* By source; NULL before its first line. */
     struct program_printed *printed[PROGRAM_LAST_SOURCE + 1];
     uint64_t n_lines; /* The number of lines of all sources. */
+    /* The first client program with a finding, or 0; and its last sentence. */
+    uint32_t finder;
+    char finding[PROGRAM_LINE_BYTES + 1];
+    uint64_t own_second_us; /* What programs count in a virtual second. */
 
     /* The first node that has ended the run, or SIM_NONE; when and where. */
     uint32_t failed_node;
@@ -77,6 +87,15 @@ bool program_notes_expect_hang(const struct program_notes *notes);
 /* Keeps a line of a source, unless it is blank. */
 void program_notes_add_line(struct program_notes *notes, uint32_t source,
                             const char *line);
+
+/* Notes that a client program has exited with a finding, unless one has. */
+void program_notes_add_finding(struct program_notes *notes, uint32_t program,
+                               const char *sentence);
+
+/* Returns the line with which a program has reported that finding, or NULL. If
+ * it has printed that line exactly twice, it went on after the first. */
+const struct program_line *
+program_notes_finding(const struct program_notes *notes);
 
 /* Stores up to `most` of the source's last lines in `lines`, the oldest first,
  * and returns their number. They end at the line `until`, unless it is NULL. */

@@ -104,7 +104,7 @@ static void print_headline(FILE *out, const struct report *report)
         terminal_print(
             out, TERMINAL_BAD,
             result->headline[0] != '\0'
-                ? result->headline
+                ? sim_result_headline(result)
                 : "The contract between node and simulator was broken");
         fputc('\n', out);
     }
@@ -434,7 +434,10 @@ static void print_notes(FILE *out, const struct report *report)
         strstr(report->outcome->result.contract, diagnosis.printed->lines[0]) !=
             NULL;
     if (!is_quoted && report_exit_code(report) != EXIT_AS_EXPECTED) {
-        diagnosis_print_printed(&diagnosis, diagnosis.n_printed > 1 ? 1 : 3,
+        const struct diagnosis shown = diagnosis_prefer_programs(diagnosis);
+        bool is_of_program = shown.n_printed > 0 && shown.printed->program > 0;
+        size_t of_node = shown.n_printed > 1 ? 1 : 3;
+        diagnosis_print_printed(&shown, is_of_program ? SIZE_MAX : of_node,
                                 out);
     }
     diagnosis_clear(&diagnosis);

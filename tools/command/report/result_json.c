@@ -36,7 +36,7 @@ void result_json_put_violation(struct sim_json_writer *json, const char *name,
     }
     sim_json_close_list(json);
     sim_json_put_text(json, "text", violation->text);
-    sim_json_put_text(json, "headline", result->headline);
+    sim_json_put_text(json, "headline", sim_result_headline(result));
     if (result->stall != SIM_STALL_UNNAMED) {
         sim_json_put_text(json, "stall", sim_stall_kind_name(result->stall));
     }

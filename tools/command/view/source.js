@@ -35,8 +35,8 @@ import { make } from "view/dom";
  *   `write` and `read` are where a change that a restart lost went to disk, and was read back.
  * @property {string} [hint] How to get a line that is missing.
  * @property {Thread[]} [threads] What the nodes' threads were doing at the end.
- * @property {{node: number, lines: string[], steps?: number[]}[]} [printed] Each node's last lines
- *   of output.
+ * @property {{node: number, program?: number, ends_at_finding?: boolean, lines: string[],
+ *   steps?: number[]}[]} [printed] The last lines of output of each client program and node.
  */
 
 /** @param {Frame} frame Is returned as "FILE:LINE, in FUNCTION". */
@@ -155,8 +155,10 @@ export function threadsOf(diagnosis) {
  * @param {Diagnosis} [diagnosis]
  */
 export function printedOf(diagnosis) {
-  const blocks = (diagnosis?.printed ?? []).map(({ node, lines, steps }) => make(
-    "div.location", make("p", `Node ${node} printed last:`),
+  const blocks = (diagnosis?.printed ?? []).map(({ node, program, ends_at_finding, lines, steps }) => make(
+    "div.location",
+    make("p", program ? `Client program ${program}` : `Node ${node}`,
+      ends_at_finding ? " printed up to the finding:" : " printed last:"),
     make("div.lines", ...lines.map((line, i) => make("div", make("code", steps ? `step ${steps[i]}: ${line}` : line)))),
   ));
   return blocks.length === 0 ? "" : make("section.card", make("h2", "The last lines"), ...blocks);

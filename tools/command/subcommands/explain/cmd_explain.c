@@ -10,6 +10,7 @@
 #include "sim/base/remarks.h"
 #include "sim/base/text.h"
 #include "sim/check/checker.h"
+#include "sim/check/checks.h"
 #include "sim/faults/asks.h"
 #include "sim/node/traits.h"
 #include "sim/random/recording.h"
@@ -36,12 +37,10 @@
 #include "tools/command/report/scope.h"
 #include "tools/command/runner/runner.h"
 #include "tools/command/subcommands/explain/explain_mermaid.h"
+#include "tools/command/subcommands/explain/explain_table.h"
 
 /* Limit on the lines of an explanation without --all. */
 #define DEFAULT_MAX_LINES 24u
-
-/* A line's text begins in this column. */
-#define TEXT_COLUMN 27u
 
 /* Steps that --when may spend on repeating the run: about ten seconds. */
 #define WHEN_STEP_BUDGET UINT64_C(20000000)
@@ -83,7 +82,8 @@ static const struct option_row options[] = {
      .letter = 'a',
      OPTION_FIELD(struct explanation, all),
      .help = "Print every step found on the way to the violation, not only the "
-             "nearest ones, and every thread that waits."},
+             "nearest ones, every thread that waits, and more of the lines "
+             "that were printed before a client program's finding."},
     {.name = "when",
      OPTION_FIELD(struct explanation, when),
      .help = "Also print when the failure was decided: how often the run fails "
@@ -110,31 +110,14 @@ static const struct option_row options[] = {
 
 /* --- printing ------------------------------------------------------------- */
 
-static void print_step_line(const struct sim_why_line *line, FILE *out)
+/* Returns the run's notes if a client program has found something, or NULL. */
+static const struct program_notes *
+notes_of_finding(const struct explanation *explanation)
 {
-    struct sim_phrase node_name = line->node != SIM_NONE
-                                      ? sim_phrase("%" PRIu32, line->node)
-                                      : sim_phrase("--");
-    fprintf(out, "[%4" PRIu64 ".%06" PRIu64 "] %8" PRIu64 "  %-3s ",
-            line->time_us / 1000000, line->time_us % 1000000, line->step,
-            node_name.text);
-    terminal_hang(out, line->breach ? TERMINAL_BAD : TERMINAL_PLAIN, line->text,
-                  TEXT_COLUMN, terminal_width(out));
-}
-
-static void print_causal_steps(const struct sim_why_story *narrative, FILE *out)
-{
-    fprintf(out, "\n%13s %8s  node\n", "time, s", "step");
-    for (size_t i = 0; i < narrative->n_lines; i++) {
-        print_step_line(&narrative->lines[i], out);
-    }
-    if (narrative->n_left_out > 0) {
-        fprintf(out,
-                "\n  %zu less relevant line%s %s left out; --all shows %s.\n",
-                narrative->n_left_out, narrative->n_left_out == 1 ? "" : "s",
-                narrative->n_left_out == 1 ? "is" : "are",
-                narrative->n_left_out == 1 ? "it" : "them");
-    }
+    const struct sim_result *result = &explanation->outcome.result;
+    return result->violated && result->violation.property == SIM_CLIENT_PROGRAMS
+               ? program_notes(explanation->subject.runner.simulation.node_type)
+               : NULL;
 }
 
 static void print_heading(const char *title, FILE *out)
@@ -213,7 +196,7 @@ static void print_headline(const struct explanation *explanation, FILE *out)
     }
     if (result->violated && (!has_cause || result->violation.n_nodes == 0)) {
         fputs("  ", out);
-        terminal_print(out, TERMINAL_BAD, result->headline);
+        terminal_print(out, TERMINAL_BAD, sim_result_headline(result));
         fputc('\n', out);
     }
     diagnosis_print_cause(diagnosis, 2, out);
@@ -262,7 +245,8 @@ static void print_narrative(const struct explanation *explanation,
         print_headline(explanation, out);
     }
     if (narrative->told) {
-        print_causal_steps(narrative, out);
+        explain_print_table(narrative, notes_of_finding(explanation),
+                            explanation->all, out);
     } else if (result->violated || is_contract) {
         print_last_steps(explanation, out);
     }
@@ -283,9 +267,11 @@ static void print_narrative(const struct explanation *explanation,
     }
 }
 
-static void print_code_diagnosis(const struct diagnosis *diagnosis, bool all,
+static void print_code_diagnosis(const struct explanation *explanation,
                                  FILE *out)
 {
+    const struct diagnosis *diagnosis = &explanation->diagnosis;
+    bool all = explanation->all;
     if (diagnosis->statement.location.text != NULL || diagnosis->hint != NULL) {
         print_heading("In the source", out);
         diagnosis_print_statement(diagnosis, out);
@@ -295,7 +281,7 @@ static void print_code_diagnosis(const struct diagnosis *diagnosis, bool all,
         diagnosis_print_threads(diagnosis, all || !diagnosis->threads->is_stuck,
                                 out);
     }
-    if (diagnosis->n_printed > 0) {
+    if (diagnosis->n_printed > 0 && notes_of_finding(explanation) == NULL) {
         print_heading("The last lines", out);
         diagnosis_print_printed(diagnosis, SIZE_MAX, out);
     }
@@ -409,7 +395,7 @@ static void explain_as_text(const struct explanation *explanation,
         return;
     }
     print_narrative(explanation, narrative, out);
-    print_code_diagnosis(&explanation->diagnosis, explanation->all, out);
+    print_code_diagnosis(explanation, out);
     if (explanation->when) {
         print_when_decided(&explanation->inevitability, out);
     }

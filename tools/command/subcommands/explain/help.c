@@ -124,7 +124,9 @@ static const struct help_line json_output[] = {
      "which the first caller of \"statement\" has too. Its line is 0 if only "
      "the function is known, and \"hint\" then says how to get lines. Each of "
      "\"printed\" has "
-     "a \"node\" and its last \"lines\", with their \"steps\""},
+     "a \"node\" and its last \"lines\", with their \"steps\". That of a "
+     "client program has its number as \"program\", and the node 0. With "
+     "\"ends_at_finding\", the lines after a program's finding are left out"},
     {"remarks", "as for 'raftsim run'; of a scenario only"},
     {"repeat", "the command that repeats the run"},
     {NULL, "If the run is as expected, the fields from \"traced\" to "

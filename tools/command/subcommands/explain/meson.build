@@ -1,5 +1,6 @@
 command_sources += files(
   'cmd_explain.c',
   'explain_mermaid.c',
+  'explain_table.c',
   'help.c',
 )

@@ -105,7 +105,8 @@ static const struct help_line json[] = {
     {"properties", "their table; partly marks those that raftsim helps keep"},
     {"not_tested",
      "reads, answers, state_machine, apply_order, fresh_reads; state for a "
-     "black box, whose counts of leaders, terms and commits are 0"},
+     "black box, whose counts of leaders, terms and commits are 0; progress "
+     "and success if its client programs have shown neither"},
     {"rules_off", "each with name, kind and reason"},
     {"breaches", "the first breach of up to eight safety rules: rule, time_us "
                  "and node"},

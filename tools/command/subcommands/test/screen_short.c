@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/base/text.h"
+#include "sim/check/checks.h"
 #include "tools/command/causes/findings.h"
 #include "tools/command/causes/known.h"
 #include "tools/command/cli/terminal.h"
@@ -43,6 +44,21 @@ static void print_title(const struct finding *cause, FILE *out)
     fputs(": ", out);
     terminal_hang(out, TERMINAL_TITLE, finding_title(cause),
                   (unsigned)strlen(label->word) + 2, terminal_width(out));
+}
+
+/* A finding of a client program ends its run, and so hides rarer ones. */
+static void print_runs(const struct screen *screen, const struct finding *cause,
+                       unsigned indent, FILE *out)
+{
+    uint64_t runs = 0;
+    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+        runs += test_cause_runs(screen->verdict, cause, topic);
+    }
+    if (runs > 1 &&
+        strcmp(cause->id.what, sim_property_name(SIM_CLIENT_PROGRAMS)) == 0) {
+        fprintf(out, "%*sSeen in %s\n", (int)indent, "",
+                sim_count(runs, "run").text);
+    }
 }
 
 static void print_faults(const struct finding *cause, unsigned indent,
@@ -91,6 +107,7 @@ static void print_briefly(const struct screen *screen,
                                 : frame->function);
     }
     if (!test_is_warning(screen->verdict, cause)) {
+        print_runs(screen, cause, INDENT, out);
         print_faults(cause, INDENT, out);
         print_repeat(screen, cause, INDENT, out);
     }
@@ -174,6 +191,7 @@ static void print_fully(const struct screen *screen,
         test_print_source(&cause->example.diagnosis, source_rows, out);
     }
     fputc('\n', out);
+    print_runs(screen, cause, 0, out);
     print_faults(cause, 0, out);
     print_repeat(screen, cause, 0, out);
     if (cause->example.run.saved_path != NULL) {

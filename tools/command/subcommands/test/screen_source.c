@@ -155,7 +155,7 @@ static struct diagnosis with_guilty_nodes_lines(struct diagnosis diagnosis)
 {
     if (!diagnosis.led_there || diagnosis.statement.location.n_frames == 0 ||
         diagnosis.n_printed == 0) {
-        return diagnosis;
+        return diagnosis_prefer_programs(diagnosis);
     }
     size_t index = diagnosis.n_printed - 1;
     while (index > 0 && diagnosis.printed[index].node != diagnosis.node) {

@@ -192,6 +192,36 @@ void programs_take_exit(int code)
     threads_halt();
 }
 
+/* Returns what the server's file says of the exit code, or "". */
+static const char *meaning_of_exit(void)
+{
+    const struct sim_server_pairs *codes = &programs_own()->exit_codes;
+    for (uint32_t i = 0; i < codes->n_items; i++) {
+        if (strtol(codes->items[i].name, NULL, 10) == own.exit_code) {
+            return or_default(codes->items[i].text, "");
+        }
+    }
+    return "";
+}
+
+/* Adds the last lines, except for those that report a success: other threads
+ * may print these after a finding. */
+static void put_last_lines(struct sim_json_writer *output)
+{
+    const char *success = programs_own()->success;
+    struct sim_text kept = {0};
+    char *lines = console_last_lines();
+    for (char *rest = lines; rest != NULL;) {
+        const char *line = strsep(&rest, "\r\n");
+        if (success == NULL || fnmatch(success, line, 0) != 0) {
+            sim_text_add(&kept, "%s\n", line);
+        }
+    }
+    sim_json_put_bytes(output, "last_lines", (uint8_t *)kept.bytes, kept.size);
+    free(kept.bytes);
+    free(lines);
+}
+
 void programs_report(uint64_t clock_us)
 {
     struct sim_json_writer *output = output_object();
@@ -203,11 +233,12 @@ void programs_report(uint64_t clock_us)
     sim_json_put_number(output, "reads", own.reads);
     sim_json_put_bool(output, "is_prompt", own.is_prompt);
     if (incarnation.has_exited) {
-        char *lines = console_last_lines();
+        const char *meaning = meaning_of_exit();
         sim_json_put_number(output, "exit_code", (uint64_t)own.exit_code);
         sim_json_put_bool(output, "restarts", restarts());
-        sim_json_put_bytes(output, "last_lines", (uint8_t *)lines,
-                           strlen(lines));
+        sim_json_put_bytes(output, "meaning", (const uint8_t *)meaning,
+                           strlen(meaning));
+        put_last_lines(output);
         /* This leaves out the last comma. */
         sim_json_put_bytes(output, "tried", (uint8_t *)traffic.tried.bytes,
                            traffic.tried.size - (traffic.tried.size > 0));
@@ -215,7 +246,6 @@ void programs_report(uint64_t clock_us)
         sim_json_put_bytes(output, "history",
                            (const uint8_t *)own.history.bytes,
                            own.history.size);
-        free(lines);
     }
     sim_json_close_object(output);
     if (incarnation.has_exited && programs_own()->history &&

@@ -18,7 +18,7 @@
 #define TRACEBACK_BYTES ((size_t)16384)
 #define PANIC_BYTES ((size_t)400)
 #define LAST_LINES 6u
-#define LINE_BYTES 240
+#define LINE_BYTES 480
 
 #define RUST_PANIC "panicked at "
 
