@@ -9,6 +9,11 @@ if its server is neither there nor on the PATH.
   >   "faults": [{"at": "600ms", "crash": "leader", "for": "100ms"}]' >short.json
   $ hashes() { for _ in $(seq "$2"); do raftsim run short.json --portable --node "$1" --json | members verdict hash | xargs; done | uniq -c | squeeze; }
   $ verdict() { raftsim test --no-shrink --node "$@" 2>/dev/null | pick -o '^(PASSED|FAILED|UNDECIDED)'; }
+  $ go_client() { CGO_ENABLED=0 GO111MODULE=off GOPATH=/usr/share/gocode go "$@"; }
+  $ needs_client() {
+  >   needs etcd; needs go; [ -d /usr/share/gocode/src/go.etcd.io/etcd/clientv3 ] || exit 80
+  >   go_client build -o bin/etcd-client ../tools/nodes/servers/etcd-client; PATH=$PWD/bin:$PATH
+  > }
   $ lone_node() { raftsim run test/acknowledged-unsynced --seed 2 --portable -q --set expect.progress_within=5s --node "$1" | pick -o 'as expected|^FAILED: [a-z ]*'; }
 
 ## etcd repeats its run, and survives a power failure only if it syncs its log
@@ -57,14 +62,29 @@ The case is left out for another build of etcd than the one that failed.
   restored snapshot
   AS EXPECTED
 
-## etcd's client program repeats its run, and sees the watches of 3.4.23 lose events (long)
+## etcd's client program repeats its run, and reports writes only if they work
 
-  $ needs etcd; needs go; [ "$(etcd --version | sed -n 1p)" = 'etcd Version: 3.4.23' ] || exit 80
-  $ [ -d /usr/share/gocode/src/go.etcd.io/etcd/clientv3 ] || exit 80
-  $ CGO_ENABLED=0 GO111MODULE=off GOPATH=/usr/share/gocode go build -o bin/etcd-client ../tools/nodes/servers/etcd-client
-  $ PATH=$PWD/bin:$PATH
-  $ hashes etcd-with-client 2
+  $ needs_client
+  $ hashes etcd-with-client 2 || true # A known defect may fail the run.
   2 verdict:* hash:* (glob)
+  $ scenario '"workload": {"clients": 0}' >calm.json
+  $ calm() { RAFTSIM_PRINTS=1 raftsim run calm.json --portable --set expect.progress_within=1s --node "$1" >told 2>&1; }
+  $ calm etcd-with-client; pick -o 'made revision|printed no line' <told | uniq
+  made revision
+  $ sed 's/data-dir: data/&\\nquota-backend-bytes: 1/' ../tools/nodes/servers/etcd-with-client.json >full.json
+  $ calm full.json; pick -o 'made revision|printed no line' <told
+  printed no line
+
+## etcd's client program finds values that were not sent, and revisions in parts
+
+  $ needs_client; mkdir client
+  $ cp ../tools/nodes/servers/etcd-client/*.go ../tests/packaged/etcd_client_test.go client
+  $ go_client test -vet=off ./client | cut -f 1 | squeeze
+  ok
+
+## etcd's client program sees the watches of 3.4.23 lose events (long)
+
+  $ needs_client; [ "$(etcd --version | sed -n 1p)" = 'etcd Version: 3.4.23' ] || exit 80
   $ raftsim sweep test/elections --seeds 1..40 --portable --stop-after 1 --node etcd-with-client \
   >   --allow='client_programs.exit_code: '{10,12,13,15,16} >/dev/null 2>&1
   [1]
@@ -118,7 +138,7 @@ The case is left out for another build of etcd than the one that failed.
   Installed remote snapshot
   AS EXPECTED
 
-## ZooKeeper repeats its run (long)
+## ZooKeeper repeats its run
 
 The unpacked libraries come first, and Java skips those that are installed instead.
 
