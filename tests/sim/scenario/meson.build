@@ -6,7 +6,6 @@ units += {'sim_scenario': files(
   'test_scenario_expand.c',
   'test_scenario_members.c',
   'test_scenario_script.c',
-  'test_server_file.c',
   'test_spellings.c',
   'test_swarms.c',
 )}

@@ -10,7 +10,6 @@
 
 #include "sim/base/text.h"
 #include "sim/scenario/scenario.h"
-#include "sim/scenario/server_file.h"
 #include "tools/command/cli/adapters.h"
 #include "tools/command/cli/command.h"
 #include "tools/command/cli/file_kind.h"
@@ -19,6 +18,7 @@
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/process/child.h"
+#include "tools/server_file/server_file.h"
 
 static bool ends_with(const char *word, const char *end)
 {

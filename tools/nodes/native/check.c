@@ -6,7 +6,6 @@
 #include <unistd.h>
 
 #include "sim/base/text.h"
-#include "sim/scenario/server_file.h"
 #include "tools/command/cli/text_file.h"
 #include "tools/nodes/native/client/clients.h"
 #include "tools/nodes/native/common/settings.h"
@@ -15,6 +14,7 @@
 #include "tools/nodes/native/linux/loader.h"
 #include "tools/nodes/native/linux/pipe.h"
 #include "tools/nodes/native/top.h"
+#include "tools/server_file/server_file.h"
 
 #define USUAL_NODES 3u
 

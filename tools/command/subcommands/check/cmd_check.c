@@ -11,7 +11,6 @@
 #include "sim/base/json_write.h"
 #include "sim/base/remarks.h"
 #include "sim/scenario/scenario.h"
-#include "sim/scenario/server_file.h"
 #include "tools/command/cli/file_kind.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/input.h"
@@ -21,6 +20,7 @@
 #include "tools/command/cli/strvec.h"
 #include "tools/command/runner/request.h"
 #include "tools/command/subcommands/check/server.h"
+#include "tools/server_file/server_file.h"
 
 struct option_values {
     struct run_request request; /* Options that edit a scenario, as --set. */

@@ -4,8 +4,8 @@
 
 #include "sim/base/text.h"
 #include "sim/scenario/keys.h"
-#include "sim/scenario/server_file.h"
 #include "tools/command/schema/key_tables.h"
+#include "tools/server_file/server_file.h"
 
 static const struct help_line description[] = {
     {NULL, "--node FILE.json runs a server's binary as it is, with its "

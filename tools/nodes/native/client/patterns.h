@@ -3,7 +3,7 @@
 #ifndef NATIVE_PATTERNS_H
 #define NATIVE_PATTERNS_H
 
-#include "sim/scenario/server_file.h"
+#include "tools/server_file/server_file.h"
 
 /* Returns whether one of the shell patterns matches the text. */
 bool matches_any(const struct sim_server_strings *patterns, const char *text);

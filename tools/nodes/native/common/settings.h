@@ -2,9 +2,9 @@
 #ifndef NATIVE_SETTINGS_H
 #define NATIVE_SETTINGS_H
 
-#include "sim/scenario/server_file.h"
 #include "tools/nodes/native/common/incarnation.h"
 #include "tools/nodes/native/linux/bytes.h"
+#include "tools/server_file/server_file.h"
 
 extern struct sim_server_file settings;
 

@@ -1,6 +1,6 @@
 /* The keys of a server's file, which also make `raftsim help native`, and what
  * has to hold between them. */
-#include "sim/scenario/server_file.h"
+#include "tools/server_file/server_file.h"
 
 #include <stdlib.h>
 #include <string.h>

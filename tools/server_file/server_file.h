@@ -1,8 +1,8 @@
 /* Parses a server's file: the JSON that says how to start a native Raft server
  * under raftsim and talk to it. An absent key leaves its field zero or NULL,
  * unless it has a default. */
-#ifndef SIM_SCENARIO_SERVER_FILE_H
-#define SIM_SCENARIO_SERVER_FILE_H
+#ifndef TOOLS_SERVER_FILE_H
+#define TOOLS_SERVER_FILE_H
 
 #include "sim/base/problems.h"
 #include "sim/scenario/keys.h"

@@ -3,7 +3,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "sim/scenario/server_file.h"
+#include "tools/server_file/server_file.h"
 
 /* The beginning of each file, with two required keys. */
 #define REQUIRED                                                               \

@@ -1,0 +1,3 @@
+tools_units += files(
+  'test_server_file.c',
+)

@@ -1,0 +1,6 @@
+# The reader of a server's file, for the command and the native kit.
+server_file = declare_dependency(
+  link_with: static_library('server_file', 'server_file.c',
+    include_directories: top,
+  ),
+)
