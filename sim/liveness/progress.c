@@ -444,7 +444,7 @@ static void find_missing(const struct sim_progress *progress,
             sim_text_add(text, "node %u leads, but ", cluster->leader);
         }
         sim_text_put(text, cluster->traits.lacks_service
-                               ? "no new write of a client program succeeded"
+                               ? "the client programs could not write"
                            : cluster->traits.serves_writes
                                ? "no new write was answered with OK"
                                : "no new command was committed");

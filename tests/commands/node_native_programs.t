@@ -219,17 +219,17 @@ A single run gets a remark, and the program's checks are not said to hold.
 
   $ for kind in "check|$success" "flush|$history"; do
   >   alone "$(program "${kind%|*}" '' "${kind#*|}")"; verdict crash.json | grep -v Linear
-  >   refusing tired; run calm.json --set expect.progress_within=4s | unwrap | pick -o 'no new write of a client program succeeded|FAILED: progress'
+  >   refusing tired; run calm.json --set expect.progress_within=4s | unwrap | pick -o 'the client programs could not write|FAILED: progress'
   > done
   holds Progress (paper, 5.6) 1
   holds Client Programs' Checks (with "programs") 1
   AS EXPECTED
-  no new write of a client program succeeded
+  the client programs could not write
   FAILED: progress
   holds Progress (paper, 5.6) 1
   holds Client Programs' Checks (with "programs") 1
   AS EXPECTED
-  no new write of a client program succeeded
+  the client programs could not write
   FAILED: progress
   [1]
 
