@@ -23,8 +23,8 @@ FOR_KITS = {
 }
 
 # Keys that the kits' page describes in sections of their own, and not in its tables.
-IN_SECTIONS = ("one_stream", "draws_again", "watched", "client_program", "client_programs",
-               "client_successes")
+IN_SECTIONS = ("one_stream", "draws_again", "watched", "client_program",
+               "client_programs", "client_successes")
 
 
 def main() -> None:

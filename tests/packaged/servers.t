@@ -77,9 +77,8 @@ The case is left out for another build of etcd than the one that failed.
 
 ## etcd's client program finds values that were not sent, and revisions in parts
 
-  $ needs_client; mkdir client
-  $ cp ../tools/nodes/servers/etcd-client/*.go ../tests/packaged/etcd_client_test.go client
-  $ go_client test -vet=off ./client | cut -f 1 | squeeze
+  $ needs_client
+  $ go_client test -vet=off ../tools/nodes/servers/etcd-client | cut -f 1 | squeeze
   ok
 
 ## etcd's client program sees the watches of 3.4.23 lose events (long)

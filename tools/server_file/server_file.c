@@ -5,10 +5,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/json.h"
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "sim/base/utf8.h"
 #include "sim/scenario/reader.h"
+#include "sim/scenario/scenario.h"
 #include "sim/scenario/spellings.h"
 
 #define MAX_TIMEOUT_MS 150000

@@ -17,7 +17,8 @@ from urllib.parse import unquote
 LINK_PATH = re.compile(r"\]\(<?([^)>#:\s]+)[)>#\s]|^ {0,3}\[[^\]]+\]: *([^#:\s]+)", re.M)
 
 # Below these, a folder gets only the files that pages link to.
-MODULES = "sim", "tools/command", "tools/nodes/native", "tools/server_file", "tools/symbols"
+MODULES = ("sim", "tools/command", "tools/nodes/native", "tools/server_file",
+           "tools/symbols")
 
 
 def linked_files(top: Path, path: Path) -> list[Path]:

@@ -8,6 +8,7 @@
 
 #include "sim/coverage/situations.h"
 #include "sim/faults/asks.h"
+#include "sim/simulation.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/screenful.h"

@@ -3,6 +3,7 @@
 #include "sim/base/remarks.h"
 #include "sim/check/checker.h"
 #include "sim/check/stall_kind.h"
+#include "sim/simulation.h"
 
 const char *result_json_verdict(const struct sim_result *result)
 {

@@ -14,6 +14,7 @@
 #include "sim/faults/asks.h"
 #include "sim/node/traits.h"
 #include "sim/random/recording.h"
+#include "sim/simulation.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/base/text.h"
+#include "sim/check/checker.h"
 #include "sim/check/checks.h"
 #include "tools/command/causes/findings.h"
 #include "tools/command/causes/known.h"

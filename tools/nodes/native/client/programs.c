@@ -8,6 +8,7 @@
 #include "sim/base/json_write.h"
 #include "sim/base/text.h"
 #include "sim/history_formats/formats.h"
+#include "sim/history_formats/operations.h"
 #include "sim/kernel/machine_numbers.h"
 #include "sim/random/prng.h"
 #include "tools/nodes/native/client/forming.h"

@@ -1,5 +1,3 @@
-// servers.t copies this file to the sources of etcd-client. It feeds the checks with
-// replies that no known version of etcd gives.
 package main
 
 import (
@@ -15,6 +13,7 @@ func event(key, value string, revision int64) *mvccpb.Event {
 		Key: []byte(key), Value: []byte(value), ModRevision: revision}}
 }
 
+// TestResponses feeds the checks with replies that no known version of etcd gives.
 func TestResponses(t *testing.T) {
 	first, second := event("p1", "a", 2), event("p2", "a", 2)
 	cases := []struct {
