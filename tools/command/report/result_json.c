@@ -3,6 +3,7 @@
 #include "sim/base/remarks.h"
 #include "sim/check/checker.h"
 #include "sim/check/stall_kind.h"
+#include "sim/simulation.h"
 
 const char *result_json_verdict(const struct sim_result *result)
 {
@@ -36,7 +37,7 @@ void result_json_put_violation(struct sim_json_writer *json, const char *name,
     }
     sim_json_close_list(json);
     sim_json_put_text(json, "text", violation->text);
-    sim_json_put_text(json, "headline", result->headline);
+    sim_json_put_text(json, "headline", sim_result_headline(result));
     if (result->stall != SIM_STALL_UNNAMED) {
         sim_json_put_text(json, "stall", sim_stall_kind_name(result->stall));
     }

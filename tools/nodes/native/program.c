@@ -9,6 +9,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "sim/kernel/machine_numbers.h"
 #include "tools/nodes/native/client/admin.h"
 #include "tools/nodes/native/client/clients.h"
 #include "tools/nodes/native/client/forming.h"
@@ -73,7 +74,7 @@ static char **environment(void)
     char *preloaded = template_expand(
         or_default(configured_variable("LD_PRELOAD"), ""), incarnation.node);
     size_t count = settings.environment.n_items;
-    char **all = sim_calloc(count + 8, sizeof *all);
+    char **all = sim_calloc(count + 12, sizeof *all);
     char **next = all;
     for (size_t i = 0; i < count; i++) {
         char *value = template_expand(given[i].text, incarnation.node);
@@ -89,10 +90,15 @@ static char **environment(void)
     *next++ = programs_own() == NULL
                   ? sim_format("RAFTSIM_NODE=%u", machine.node)
                   : sim_format("RAFTSIM_PROGRAM=%u",
-                               (machine.node - 1) / machine.nodes);
+                               sim_program_at(machine.node, machine.nodes));
     *next++ = sim_strdup("HOME=/cwd");
     if (configured_variable("PATH") == NULL && !machine.imitates_6) {
         *next++ = sim_strdup("PATH=" PATH_FOLDER);
+    }
+    /* A line that reports a success has to show at once. */
+    if (programs_own() != NULL && programs_own()->success != NULL &&
+        configured_variable("PYTHONUNBUFFERED") == NULL) {
+        *next++ = sim_strdup("PYTHONUNBUFFERED=1");
     }
     /* A short incarnation has a small heap, which Go would collect again and
      * again. */

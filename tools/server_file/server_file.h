@@ -1,8 +1,8 @@
 /* Parses a server's file: the JSON that says how to start a native Raft server
  * under raftsim and talk to it. An absent key leaves its field zero or NULL,
  * unless it has a default. */
-#ifndef SIM_SCENARIO_SERVER_FILE_H
-#define SIM_SCENARIO_SERVER_FILE_H
+#ifndef TOOLS_SERVER_FILE_H
+#define TOOLS_SERVER_FILE_H
 
 #include "sim/base/problems.h"
 #include "sim/scenario/keys.h"
@@ -27,9 +27,11 @@ struct sim_server_codes { /* Exit codes of a process. */
 /* A client program: the user's executable, run on a machine of its own. */
 struct sim_server_program {
     const char *command;
-    bool after_start; /* It runs after each start of a node, not once. */
-    bool history;     /* It prints its operations, for raftsim to check. */
+    bool after_start;    /* It runs after each start of a node, not once. */
+    bool history;        /* It prints its operations, for raftsim to check. */
+    const char *success; /* Matches the line that it prints after a write. */
     struct sim_server_codes restart_on_exit; /* These are no finding. */
+    struct sim_server_pairs exit_codes; /* What each code of a finding means. */
 };
 
 struct sim_server_programs {
