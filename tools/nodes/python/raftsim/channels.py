@@ -116,6 +116,7 @@ class Channel(Description):
 
     node = 0  # the node at the other end, or 0 for a pipe or without a peer
     listens = False  # whether it is a listening socket
+    is_stream = True  # whether it carries bytes, and not datagrams
 
     def __init__(self, flags: int) -> None:
         super().__init__(flags)
@@ -145,6 +146,7 @@ class Channel(Description):
         seconds, n_sent = self.timeout_for(POLLOUT, waits), 0
         data = first_chunk(data) if seconds == 0 else bytes(memoryview(data))
         data = zero_addresses(data) if node else data
+        machine.readiness[number].is_stream = self.is_stream
         table.in_use.append(number)
         while True:
             chunk = data[n_sent:n_sent + CHUNK_SIZE]

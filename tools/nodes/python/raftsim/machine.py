@@ -29,7 +29,7 @@ def error(number: int, *path: Any) -> OSError:  # `number` is an errno
 class Readiness(Signal):
     """The last poll() events of a socket or a pipe, and the tasks that wait for it."""
 
-    __slots__ = "events", "edges", "room", "data", "sender", "is_asked"
+    __slots__ = "events", "edges", "room", "data", "sender", "is_asked", "is_stream"
 
     def __init__(self) -> None:
         self.events = 0  # the bits of poll()
@@ -37,6 +37,7 @@ class Readiness(Signal):
         self.room, self.data = 0, ""  # writable bytes, and readable data in hex
         self.sender = 0, 0  # the node and the port from which a datagram has that data
         self.is_asked = False  # whether raftsim has once had too little room for it
+        self.is_stream = True  # if not, the room is only for datagrams with an address
 
 
 class Machine:
@@ -105,7 +106,7 @@ class Machine:
                     state.events &= ~POLLIN
                     unsent.append(f'["read",{number},{size}]')
                     return [size, data, *state.sender]
-            elif name == "write":
+            elif name == "write" and state.is_stream:
                 if self.take_room(number, state, size := len(value) // 2):
                     unsent.append(f'["write",{number},"{value}"]')
                     return [size]

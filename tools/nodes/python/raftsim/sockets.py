@@ -56,6 +56,7 @@ class Endpoint(Channel):
         super().__init__(os.O_RDWR | type & socket.SOCK_NONBLOCK)
         self.family = socket.AddressFamily(family)
         self.type = socket.SocketKind(type & 0xf)
+        self.is_stream = self.type == SOCK_STREAM
         self.structures: dict[tuple[int, int], bytes] = {}  # non-integer socket options
         if self.type not in (SOCK_STREAM, SOCK_DGRAM):
             not_simulated(f"sockets of {self.type.name} are", TCP_OR_UDP)
