@@ -105,10 +105,9 @@ int32_t injector__clock_rate(const struct sim_injector *injector, uint32_t node)
 static bool expire_timer(struct sim_injector *injector,
                          const struct sim_action *action, uint32_t node)
 {
-    struct sim_machine *machine = &injector->cluster->machines[node];
-    machine->skip_below_term =
-        action->to_campaign ? machine->view.hard_state.term + 1 : 0;
-    return sim_cluster_expire_timer(injector->cluster, node);
+    return action->to_campaign
+               ? sim_cluster_expire_to_campaign(injector->cluster, node)
+               : sim_cluster_expire_timer(injector->cluster, node);
 }
 
 /* --- disks ---------------------------------------------------------------- */

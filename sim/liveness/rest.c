@@ -68,10 +68,13 @@ bool sim_settling_look(struct sim_settling *settling,
         }
     }
     uint64_t last = cluster->machines[laggard].view.last.index;
+    uint64_t parts = cluster->machines[laggard].parts_received;
     if (laggard != settling->laggard || last != settling->laggard_last ||
+        parts != settling->laggard_parts ||
         cluster->counts.elections != settling->elections) {
         settling->laggard = laggard;
         settling->laggard_last = last;
+        settling->laggard_parts = parts;
         settling->elections = cluster->counts.elections;
         settling->still_since_us = cluster->now_us;
     }

@@ -22,9 +22,10 @@ struct sim_settling {
     uint64_t index;    /* The commit index when the wait began. */
     uint64_t began_us; /* That moment. */
     uint32_t laggard;  /* The first member without that entry, or SIM_NONE. */
-    /* That member, the end of its log and the leader are the same since: */
+    /* That member, the end of its log and the leader are the same since then,
+     * and no part of a snapshot has reached it. */
     uint64_t still_since_us;
-    uint64_t laggard_last, elections;
+    uint64_t laggard_last, laggard_parts, elections;
 };
 
 /* Returns the state when a wait begins. Call sim_settling_look() next. */

@@ -66,7 +66,7 @@ It is undecided without a search, with a rule that cannot be checked, or with a 
 
 A file of an earlier release does not say whether the node had the exemption.
 
-  $ sed -i '/"checked_fully"/d' f/*.json; declared
+  $ sed -i '/"exemptions"/d' f/*.json; declared
   UNDECIDED: the run is the same, so only its check has changed
   [1]
 

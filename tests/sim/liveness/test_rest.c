@@ -76,6 +76,23 @@ Test(rest, a_leader_that_is_only_slow_to_send_them_passes)
     cr_expect_not(run(RUN("true", LAGS), NULL).violated);
 }
 
+/* The install takes 3.8 s, so it ends just after the probe was sent. */
+Test(rest, a_snapshot_on_its_way_does_not_wait_for_a_command)
+{
+    struct sim_result result =
+        run("{'description': 'x', 'duration': '5s', 'raft': "
+            "{'max_bytes_per_message': 96}, 'network': {'delay': '40ms'}, "
+            "'workload': {'clients': 4, 'rate': '22/s', 'keys': 1, 'once': "
+            "'100%', 'operations': {'set': 1}, 'value_bytes': 4000, "
+            "'full_size': true, 'stop': '3s'}, 'faults': [{'at': '0s', "
+            "'expire_timer': 1}, {'at': '500ms', 'crash': 3}, {'at': '4s', "
+            "'compact': [1, 2]}], 'expect': {'progress_within': '3300ms', "
+            "'settles': true}}",
+            NULL);
+    cr_expect_not(result.violated, "%s", result.violation.text);
+    cr_expect_gt(result.installs, 0);
+}
+
 Test(rest, a_leader_stays_from_the_first_progress_on)
 {
     struct sim_result result = run(RUN("true", ", 'workload': {'clients': 0}"),

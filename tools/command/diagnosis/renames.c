@@ -103,7 +103,8 @@ bool diagnosis__is_synced(const struct search *search,
         }
         follow_rename(search, at, &names);
         for (size_t i = 0; i < names.count && at->what == TRACED_SYNC; i++) {
-            is_synced |= strcmp(names.paths[i], at->location.text) == 0;
+            is_synced |= strcmp(names.paths[i], at->location.text) == 0 ||
+                         strcmp(at->location.text, "*") == 0;
         }
     }
     clear_names(&names);

@@ -213,9 +213,10 @@ static void read_node(struct sim_json *json, struct artifact *artifact)
                            : text_of(json, top, "node");
     const char *binary = newer_text_of(json, top, "binary");
     const char *server_file = newer_text_of(json, top, "server_file");
-    const struct sim_json_value *fully =
-        sim_json_member(json, top, "checked_fully");
-    artifact->was_checked_fully = fully != NULL && sim_json_true(fully);
+    const char *exemptions = newer_text_of(json, top, "exemptions");
+    if (exemptions != NULL && exemptions[0] != '\0') {
+        artifact->exemptions = sim_strdup(exemptions);
+    }
     artifact->node = node == NULL ? NULL : sim_strdup(node);
     if (binary != NULL && binary[0] != '\0') {
         artifact->binary = plain_copy(binary, TERMINAL_ONE_LINE);
@@ -428,17 +429,26 @@ bool artifact_has_other_binary(const struct artifact *artifact,
            strcmp(artifact->binary, binary) != 0;
 }
 
-const char *artifact_exemption(const struct failure *failure,
-                               const struct sim_node_type *type)
+bool artifact_lacks_exemption(const struct artifact *artifact,
+                              const struct sim_node_type *type)
 {
-    struct sim_exemption each = sim_exemption_of(type, 0);
-    for (uint32_t next = 1;
-         each.name != NULL && strcmp(each.relaxes, failure->check) != 0 &&
-         strcmp(each.relaxes, failure->rule) != 0;
-         next++) {
-        each = sim_exemption_of(type, next);
+    const struct failure *failure = &artifact->failure;
+    size_t size = strcspn(failure->check, ".");
+    bool lacks = false;
+    for (uint32_t i = 0; artifact->exemptions != NULL && !lacks; i++) {
+        struct sim_exemption each = sim_exemption_of(type, i);
+        if (each.name == NULL) {
+            break;
+        }
+        bool is_related =
+            strcmp(each.relaxes, failure->rule) == 0 ||
+            (size > 0 && strncmp(each.relaxes, failure->check, size) == 0);
+        char *list = sim_format(" %s ", artifact->exemptions);
+        lacks = is_related &&
+                strstr(list, sim_phrase(" %s ", each.name).text) == NULL;
+        free(list);
     }
-    return each.name;
+    return lacks;
 }
 
 void artifact_clear(struct artifact *artifact)
@@ -448,6 +458,7 @@ void artifact_clear(struct artifact *artifact)
     free(artifact->file);
     free(artifact->node);
     free(artifact->binary);
+    free(artifact->exemptions);
     free(artifact->server_file);
     free((char *)artifact->expanded.bytes);
     sim_scenario_free(artifact->scenario);

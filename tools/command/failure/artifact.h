@@ -12,7 +12,7 @@
  *   failure            "what", "check", "kind", "rule" and "site" (failure.h),
  *                      and the "text" of this one failure
  *   diagnosis          the stack of a crash or a hang, for people to read
- *   checked_fully      with "node": it had no exemption from the failed check
+ *   exemptions         with "node": their names (exemptions.def), or "none"
  *   steps, time_us, hash  the length and the hash of the whole run
  *   guilty             the first "step" to break a "rule" of Raft, if known
  *   rate               how often other seeds failed, if `test` measured it
@@ -52,8 +52,7 @@ struct artifact {
     /* Name of the build that failed, or NULL if that is unknown. */
     char *binary;
     char *server_file; /* Text of a shipped server's file, or NULL. */
-    /* The node had no exemption from the failed check. Older files lack it. */
-    bool was_checked_fully;
+    char *exemptions;  /* The node's, or NULL if they are not known. */
     uint64_t seed;
     uint64_t max_steps;         /* SIM_UNLIMITED means no limit. */
     uint64_t max_time_us;       /* Limit on virtual time, or 0 for none. */
@@ -136,10 +135,10 @@ enum exit_code artifact_load_node(struct artifact *artifact, const char *path,
 bool artifact_has_other_binary(const struct artifact *artifact,
                                const struct sim_node_type *type);
 
-/* Returns the name of an exemption of `type` from the check that failed, or
- * NULL if it has none. */
-const char *artifact_exemption(const struct failure *failure,
-                               const struct sim_node_type *type);
+/* Returns whether `type` has an exemption from the failed property or rule that
+ * the saved node did not have. */
+bool artifact_lacks_exemption(const struct artifact *artifact,
+                              const struct sim_node_type *type);
 
 void artifact_clear(struct artifact *artifact);
 

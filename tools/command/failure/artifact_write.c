@@ -212,6 +212,19 @@ static char *write_file(const char *directory, struct sim_json_writer *writer,
     return path;
 }
 
+static void put_exemptions(struct sim_json_writer *writer,
+                           const struct sim_node_type *type)
+{
+    struct sim_text names = {0};
+    const char *name;
+    for (uint32_t i = 0; (name = sim_exemption_of(type, i).name) != NULL; i++) {
+        sim_text_add(&names, "%s%s", i > 0 ? " " : "", name);
+    }
+    sim_json_put_text(writer, "exemptions",
+                      names.size > 0 ? names.bytes : "none");
+    free(names.bytes);
+}
+
 /* Writes the version, the run's seed, node and limits, and the failure. */
 static void put_header(struct sim_json_writer *writer, const char *file,
                        uint64_t seed, const struct runner_options *options,
@@ -232,9 +245,7 @@ static void put_header(struct sim_json_writer *writer, const char *file,
         sim_json_put_text(writer, "node",
                           server->name != NULL ? server->name : options->node);
         sim_json_put_number(writer, "machine_version", MACHINE_VERSION);
-        json_put_if_true(writer, "checked_fully",
-                         artifact_exemption(failure, limits->node_type) ==
-                             NULL);
+        put_exemptions(writer, limits->node_type);
     }
     if (program_declared(limits->node_type).binary != NULL) {
         sim_json_put_text(writer, "binary",

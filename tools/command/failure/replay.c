@@ -101,8 +101,7 @@ static const char *lack_of_evidence(const struct artifact *artifact,
                                     const struct sim_result *result,
                                     const struct replay *replay)
 {
-    if (artifact->was_checked_fully &&
-        artifact_exemption(&artifact->failure, type) != NULL) {
+    if (artifact_lacks_exemption(artifact, type)) {
         return "UNDECIDED: the node now has an exemption from the check";
     }
     /* Only an edit of the file can mend what its own scenario expects. */

@@ -284,7 +284,7 @@ void program__take_change(const struct program_output *output);
 /* Appends an entry to raftsim's copy of the log, and to the step's write. */
 void program__append(struct program_node *node, const struct sim_entry *entry);
 
-/* Returns whether the node is a voter by the last members in its log. */
+/* Returns whether the node may be a voter by the members that it uses. */
 bool program__is_voter(const struct program_node *node);
 
 /* Returns the state machine serialized at `index`. `node->answers` owns it. */

@@ -115,6 +115,7 @@ bool program__is_voter(const struct program_node *node)
     struct sim_configuration members = members_or_initial(
         node, last_members(node->log.entries, node->log.n_entries));
     return (node->base.type->features & SIM_FEATURE_MEMBERS) == 0 ||
+           (node->base.type->assumes & SIM_ASSUMES_MEMBERS_AT_COMMIT) != 0 ||
            sim_configuration_is_voter(&members, node->options.id);
 }
 

@@ -14,6 +14,7 @@ struct test_target {
     uint64_t compose_support;      /* Abilities for generated runs (mask). */
     bool is_program;               /* Whether its nodes are processes. */
     bool cuts_large_values; /* Whether its adapter truncates large values. */
+    bool limits_commands;   /* Whether it declares "max_commands". */
     bool permits_wipes;     /* Whether a node may return with an empty disk. */
 };
 

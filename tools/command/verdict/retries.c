@@ -46,11 +46,13 @@ void test_note_point(struct test *test, size_t index,
 {
     struct test_entry *entry = &test->plan.entries[index];
     enum point point = entry->scenario.point;
+    bool counts =
+        !outcome->was_idle && outcome->counts[RUN_COUNT_NO_LASTING_FAULT] == 0;
     entry->has_run = true;
-    entry->has_reached_point = entry->has_reached_point ||
-                               point == POINT_NONE ||
-                               ((outcome->points & POINT_BIT(point)) != 0 &&
-                                has_followed_script(test, entry, outcome));
+    entry->has_reached_point =
+        entry->has_reached_point || point == POINT_NONE ||
+        (counts && (outcome->points & POINT_BIT(point)) != 0 &&
+         has_followed_script(test, entry, outcome));
 }
 
 static bool misses_point(const struct test_entry *entry)
@@ -67,7 +69,9 @@ static const char *write_retimed(struct test *test,
     cJSON *tree = cJSON_Parse(text);
     const char *path = NULL;
     if (tree != NULL) {
-        adapt_retime_faults(tree, percent);
+        /* A longer run would have more commands than the node can take. */
+        bool keeps_length = percent > 100 && test->plan.target.limits_commands;
+        adapt_retime_faults(tree, keeps_length ? 100 : percent);
         char *changed = json_print(tree);
         path = test_write_scratch(test, source->name, changed);
         free(changed);
@@ -121,7 +125,7 @@ static bool retry_all(struct test *test, size_t attempt)
 void test_retry_points(struct test *test)
 {
     struct test_verdict *verdict = &test->verdict;
-    /* A failure needs no such proof, and a black box could not give it. */
+    /* A failure needs no such proof, and only the nodes' state can give it. */
     if (!scope_tests_state(&verdict->scope) || test->progress.n_failed > 0) {
         return;
     }

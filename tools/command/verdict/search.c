@@ -168,6 +168,7 @@ static void plan_scenarios(struct test *test)
         .compose_support = smoke_compose_support(type),
         .is_program = program_is_type(type),
         .cuts_large_values = verdict->cuts_commands,
+        .limits_commands = limits.max_commands > 0,
         .permits_wipes = (type->permits & SIM_PERMITS_REUSED_IDS) != 0};
     test_plan_make(&test->plan, verdict);
 }

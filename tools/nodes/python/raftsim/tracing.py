@@ -132,6 +132,7 @@ class Tracer:  # collects the trace items of each step, through sys.settrace()
         if scheduler.current is scheduler.observer:
             return
         item: Json
+        is_synced = False
         if call[0] in ("rename", "link") and result >= 0:
             old, new = (os.fsdecode(bytes.fromhex(str(name))) for name in call[2::2])
             item = {"what": call[0], "text": old, "to": new}
@@ -140,10 +141,15 @@ class Tracer:  # collects the trace items of each step, through sys.settrace()
         elif (call[0] in FILE_ACCESSES
               and isinstance(file := table.open.get(int(call[1])), NamedFile)):
             item = {"what": FILE_ACCESSES[str(call[0])], "text": paths.short(file.path)}
+            is_synced = item["what"] == "write" and bool(file.flags & os.O_DSYNC)
+        elif call[0] == "sync":
+            item = {"what": "sync", "text": "*"}
         else:
             return
         self.note_changes()
         self.items.append(item | {"stack": json_of(self.stack)})
+        if is_synced:
+            self.items.append(self.items[-1] | {"what": "sync"})
 
     # --- the state ------------------------------------------------------------------
 

@@ -246,7 +246,7 @@ func (k *kernel) write(fd int, d *descriptor, data []byte, flags uintptr, to end
 	}
 	switch {
 	case d.kind == file:
-		tracing.Accesses("write", d.name)
+		d.traceWrite()
 		return k.ask("write", fd, data)
 	case d.kind == datagrams:
 		return k.ask("send", fd, data, to.node, to.port)

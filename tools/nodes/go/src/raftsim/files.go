@@ -119,6 +119,19 @@ func (k *kernel) openFile(folder int, name []byte, flags uintptr) (uintptr, errn
 		flags: flags &^ (syscall.O_CREAT | syscall.O_EXCL | syscall.O_TRUNC | syscall.O_CLOEXEC)})
 }
 
+// traceWrite notes a write to the file, and the sync that O_DSYNC implies.
+func (d *descriptor) traceWrite() {
+	tracing.Accesses("write", d.name)
+	if d.flags&syscall.O_DSYNC != 0 {
+		tracing.Accesses("sync", d.name)
+	}
+}
+
+func (k *kernel) syncAll() (uintptr, errno) {
+	tracing.Accesses("sync", "*")
+	return k.ask("sync")
+}
+
 // set assigns to a field whose type depends on the processor.
 func set[T uint32 | uint64](field *T, value int) { *field = T(value) }
 
@@ -152,7 +165,7 @@ func (k *kernel) callFile(trap uintptr, fd int, d *descriptor, a [6]uintptr) (ui
 		}
 		return uintptr(copy(memory(a[1], a[2]), k.reply.data())), 0
 	case syscall.SYS_PWRITE64:
-		tracing.Accesses("write", d.name)
+		d.traceWrite()
 		return k.ask("pwrite", fd, memory(a[1], a[2]), a[3])
 	case syscall.SYS_LSEEK:
 		d.entries = nil
@@ -165,7 +178,7 @@ func (k *kernel) callFile(trap uintptr, fd int, d *descriptor, a [6]uintptr) (ui
 		tracing.Accesses("sync", d.name)
 		return k.ask("fsync", fd)
 	case sysSyncFS:
-		return k.ask("sync")
+		return k.syncAll()
 	case syscall.SYS_FTRUNCATE:
 		return k.ask("truncate", fd, a[1])
 	case syscall.SYS_FALLOCATE:

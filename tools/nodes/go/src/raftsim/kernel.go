@@ -114,7 +114,7 @@ func (k *kernel) call(trap uintptr, a [6]uintptr) (uintptr, errno) {
 	case syscall.SYS_GETCWD:
 		return uintptr(copy(memory(a[0], a[1]), k.folder+"\x00")), 0
 	case syscall.SYS_SYNC:
-		return k.ask("sync")
+		return k.syncAll()
 	case syscall.SYS_SOCKET:
 		return k.socket(a[0], a[1], a[2])
 	case syscall.SYS_PIPE2:
