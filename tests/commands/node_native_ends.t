@@ -166,8 +166,8 @@ It has not begun to listen, so no wait is long enough to blame the port.
 ## A thread that keeps spinning gets a remark with its place
 
   $ needs_places
-  $ settings './ends spin'; run | unwrap | sed 's,/[^ ]*/,,g; s/:[0-9][0-9]*/:N/g' | pick -o 'a thread spins.*in main|AS EXPECTED'
-  a thread spins for longer than an election timeout, without blocking: in node 2. It is at ends.c:N, in end, called from ends.c:N, in main
+  $ settings './ends spin'; run | unwrap | sed 's,/[^ ]*/,,g; s/:[0-9][0-9]*/:N/g' | pick -o 'a thread may be spinning.*in main|AS EXPECTED'
+  a thread may be spinning, because it has read the clock, taken locks or retried calls for an election timeout without blocking: in node 2. It is at ends.c:N, in end, called from ends.c:N, in main
   AS EXPECTED
 
 ## An endless loop is a finding with its place (long)

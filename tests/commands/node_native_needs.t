@@ -39,6 +39,12 @@ programs run in an interpreter.
   close: Bad file descriptor
   write: Broken pipe
 
+## execve() with too many arguments gets an error that names the limit
+
+  $ run './needs many' | unwrap | pick -o 'the command and its environment have over [0-9]+ KiB' | uniq
+  the command and its environment have over 128 KiB
+  [2]
+
 ## No clock, and no file of /proc or /dev, tells of the real machine
 
   $ repeats './needs facts'; pick '^/dev/urandom|^clock 0' <first

@@ -421,6 +421,15 @@ static void print_what_execve_kept(const char *name)
     print_result("write", write(KEPT_END, "a", 1));
 }
 
+static void execute_with_many_arguments(void)
+{
+    static char *arguments[20001];
+    for (size_t i = 0; i + 1 < sizeof arguments / sizeof *arguments; i++) {
+        arguments[i] = "a";
+    }
+    print_result("execv", execv("/proc/self/exe", arguments));
+}
+
 int main(int argc, char **argv)
 {
     const struct sockaddr_in own = {.sin_family = AF_INET};
@@ -435,6 +444,8 @@ int main(int argc, char **argv)
         count_beside_a_thread();
     } else if (argc > 1 && strcmp(argv[1], "execute") == 0) {
         execute();
+    } else if (argc > 1 && strcmp(argv[1], "many") == 0) {
+        execute_with_many_arguments();
     } else if (argc > 1 && strcmp(argv[1], "executed") == 0) {
         print_what_execve_kept(argv[0]);
     } else if (argc > 1) {

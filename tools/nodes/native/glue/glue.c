@@ -35,8 +35,8 @@
 
 static struct {
     struct description *socket;
-    struct thread *reader; /* Thread that blocks in a read of it, or NULL. */
-    int reader_id;         /* The last such thread, or 0. */
+    int reader_id; /* The last thread that has blocked in a read of it, or 0. */
+    bool is_read;  /* That thread has not returned from the read. */
     bool has_order; /* Since it blocked, it has read more than "state". */
     bool insists;   /* glue_insist() was called. */
     struct sim_text to_glue, from_glue;
@@ -54,11 +54,17 @@ static struct {
 
 /* --- the socket ----------------------------------------------------------- */
 
+/* Returns the thread that blocks in a read, or NULL. execve() may end it. */
+static struct thread *blocked_reader(void)
+{
+    return glue.is_read ? threads_find(glue.reader_id) : NULL;
+}
+
 static long read_glue(struct description *socket, void *data, size_t size)
 {
     size = sim_min(size, glue.to_glue.size);
     bool blocks = size == 0 && (socket->flags & O_NONBLOCK) == 0;
-    glue.reader = blocks ? current : NULL;
+    glue.is_read = blocks;
     glue.reader_id = blocks ? current->id : glue.reader_id;
     if (size == 0) {
         glue.has_order = false;
@@ -97,7 +103,7 @@ static void close_glue(struct description *socket)
 {
     (void)socket;
     glue.socket = NULL;
-    glue.reader = NULL;
+    glue.is_read = false;
 }
 
 bool glue_connect(struct description *socket, uint16_t port)
@@ -245,7 +251,8 @@ static void break_lock(struct thread *waiter)
 /* Runs the glue's thread until it waits for another line. */
 static void force_to_read(void)
 {
-    for (unsigned i = 0; i < MAX_FORCED_WAITS && glue.reader == NULL; i++) {
+    for (unsigned i = 0; i < MAX_FORCED_WAITS && blocked_reader() == NULL;
+         i++) {
         struct thread *thread = glue_thread();
         if (thread == NULL) {
             return;
@@ -267,7 +274,7 @@ bool glue_insist(void)
     }
     glue.from_glue.size = 0;
     glue.is_asked = false;
-    return glue.reader != NULL;
+    return blocked_reader() != NULL;
 }
 
 bool glue_insists(void)
@@ -289,8 +296,8 @@ static char *ask(uint64_t from, size_t line_bytes)
     sim_text_add(&glue.to_glue, "%s%0*llu\n", verb,
                  (int)(sim_max(line_bytes, strlen(verb)) - strlen(verb)),
                  (unsigned long long)from);
-    if (glue.reader != NULL) {
-        threads_run_only(glue.reader);
+    if (blocked_reader() != NULL) {
+        threads_run_only(blocked_reader());
     } else {
         description_notify(glue.socket);
         while (!threads_run()) {
@@ -319,7 +326,7 @@ char *glue_ask(uint64_t from)
 static int count_threads_for(size_t line_bytes)
 {
     int before = threads_next_id();
-    bool replies = glue.reader != NULL && glue.to_glue.size == 0 &&
+    bool replies = blocked_reader() != NULL && glue.to_glue.size == 0 &&
                    ask(glue.from, line_bytes) != NULL;
     return replies ? threads_next_id() - before : -1;
 }
@@ -366,7 +373,7 @@ void glue_send(const char *format, ...)
 
 void glue_note_send(void)
 {
-    if (glue.reader != NULL && !machine.is_starting && settings.state) {
+    if (blocked_reader() != NULL && !machine.is_starting && settings.state) {
         threads_interrupt();
     }
 }

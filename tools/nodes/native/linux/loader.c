@@ -267,7 +267,8 @@ struct stack {
 
 static uintptr_t put_bytes(struct stack *stack, const void *bytes, size_t size)
 {
-    if ((size_t)(stack->texts - (char *)stack->vector) < size + PAGE_BYTES) {
+    /* With very many arguments, the vector alone reaches beyond the texts. */
+    if (stack->texts - (char *)stack->vector < (ptrdiff_t)(size + PAGE_BYTES)) {
         kit_fail("the command and its environment have over %zu KiB",
                  ARGUMENTS_BYTES >> 10);
     }

@@ -104,6 +104,9 @@ static char **copy_list(char *const *list)
 SYSCALL(execve, const char *path, char *const *arguments,
         char *const *environment)
 {
+    if (machine.is_go && machine.imitates_6) {
+        return process_unsupported("child processes", EAGAIN);
+    }
     char *real = NULL;
     long error = paths_find_executable(path, &real);
     if (error != 0 || !loader_knows_format(real) || current->must_end) {
