@@ -93,10 +93,14 @@ static void print_legend(const struct program_notes *notes, bool all, FILE *out)
     uint64_t hundredths = (notes->own_second_us + 5000) / 10000;
     sim_text_put(&text, "A line with '>' was printed by that node, or by a "
                         "client program such as c1.");
-    if (!all) {
+    if (!all && program_notes_finding(notes) == NULL) {
+        sim_text_add(&text, " These are the last %u of each; --all shows more.",
+                     SHOWN_LINES);
+    } else if (!all) {
         sim_text_add(&text,
                      " These are the last %u of each up to the finding; --all "
-                     "shows more, and the faults after it.",
+                     "shows more, and the faults after it. The scenario's "
+                     "description may name faults that had not struck yet.",
                      SHOWN_LINES);
     }
     if (hundredths != 100) {
