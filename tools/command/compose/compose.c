@@ -455,6 +455,11 @@ static void add_events(struct composer *composer)
             add_nemesis(composer, &aimed, &timing);
         }
     }
+    if (compose_is_supported(&compose_step_back.row, composer->support)) {
+        struct aimed_fault aimed = aim(composer, &compose_step_back, true);
+        struct timing timing = whole_run(composer, event_named("at elections"));
+        add_nemesis(composer, &aimed, &timing);
+    }
     if (!composer->workload->is_idle) {
         sim_text_add(&composer->nemeses, ", %s", compose_probes);
     }

@@ -69,9 +69,6 @@ static const struct compose_fault faults[] = {
           "'clock': {'nodes': $N, 'rate': '-80%'}"),
     FAULT(TIMER, INSTANT, "step back in the time of day", COMPOSE_TIME_OF_DAY,
           0, "'clock': {'nodes': $N, 'jump': '-2s'}"),
-    FAULT(TIMER, INSTANT, "step back in the time of day of the previous leader",
-          COMPOSE_TIME_OF_DAY | READS, 20,
-          "'clock': {'nodes': 'previous leader', 'jump': '-2s'}"),
     FAULT(SNAPSHOT, INSTANT, "snapshot", SNAPSHOTS, 1, "'compact': $N"),
     FAULT(SNAPSHOT, INSTANT, "snapshot of all", SNAPSHOTS, 1,
           "'compact': 'all'"),
@@ -268,8 +265,6 @@ const struct compose_table compose_events = TABLE(events);
 static const struct compose_background backgrounds[] = {
     {{"at elections", ELECTIONS, 75, NULL}, COMPOSE_ISOLATION},
     {{"at elections", ELECTIONS | STATE, 40, NULL}, COMPOSE_TIMER},
-    /* A step back renews a lease that is measured by the time of day. */
-    {{"at elections", READS | COMPOSE_TIME_OF_DAY, 60, NULL}, COMPOSE_TIMER},
     {{"at votes", ELECTIONS | STATE, 70, NULL}, COMPOSE_ISOLATION},
     {{"at votes", READS | STATE, 50, NULL}, COMPOSE_ISOLATION},
     {{"at votes", ELECTIONS, 30, NULL}, COMPOSE_CRASH},
@@ -364,6 +359,11 @@ const char compose_probes[] =
     "'propose': {'to': 'it', 'key': 'k0'}}, "
     "{'when': {'leader_elected': 'any'}, 'after': '10ms..40ms', "
     "'read': {'to': 'previous leader', 'key': 'k0'}}";
+
+const struct compose_fault compose_step_back =
+    FAULT(TIMER, INSTANT, "step back in the time of day of the previous leader",
+          COMPOSE_TIME_OF_DAY | READS, 0,
+          "'clock': {'nodes': 'previous leader', 'jump': '-2s'}");
 
 /* --- endings -------------------------------------------------------------- */
 

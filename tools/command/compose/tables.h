@@ -198,6 +198,11 @@ extern const char compose_settings[];
 /* JSON of two nemeses: write to each new leader, and read from the old one. */
 extern const char compose_probes[];
 
+/* This fault renews a lease that is measured by the time of day. A correct Raft
+ * does not notice it, so it hides no other fault, and strikes at the elections
+ * of every run that supports it. */
+extern const struct compose_fault compose_step_back;
+
 /* JSON of actions after the ending that let three nodes lead in turn, and read
  * all keys from each. NULL ends the list. */
 extern const char *const compose_rotation[];
