@@ -30,11 +30,14 @@ if its server is neither there nor on the PATH.
 
 ## A failure that ad35bfd0 saved replays with the etcd-server.json of that release
 
-The case is left out for another build of etcd than the one that failed.
+The case is left out for another build of etcd than the one that failed. Before machine version 7, a run
+in Go depended on the length of the program's path, so this case gives that path 49 to 64 bytes, as it had.
 
-  $ needs etcd
-  $ raftsim replay ../tests/released/etcd-server-failure.json --node etcd-server --search 0 --json >told 2>/dev/null
+  $ needs etcd; folder=$(mktemp -d /tmp/raftsim-etcd-with-a-path-as-long-as-it-had-XXXXXX)
+  $ cp "$(command -v etcd)" "$folder"
+  $ PATH=$folder:$PATH raftsim replay ../tests/released/etcd-server-failure.json --node etcd-server --search 0 --json >told 2>/dev/null
   [1]
+  $ rm -r "$folder"
   $ ! grep -q '"binary_changed":true' told || exit 80
   $ members same_hash <told
   "same_hash":true
