@@ -110,6 +110,16 @@ bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
 
 /* --- a failure ------------------------------------------------------------ */
 
+static enum sim_check check_of_end(const struct sim_program_end *end,
+                                   bool cannot_restart)
+{
+    return end->crash[0] != '\0' ? SIM_CHECK_STEP_REFUSED_INPUT
+           : cannot_restart      ? SIM_CHECK_CANNOT_RESTART
+           : end->has_ended      ? SIM_CHECK_NODE_ENDED
+           : end->is_invalid     ? SIM_CHECK_INVALID_STATE
+                                 : SIM_CHECK_STEP_REFUSED_INPUT;
+}
+
 void cluster__take_failed_step(struct sim_cluster *cluster, uint32_t node,
                                bool is_start)
 {
@@ -131,12 +141,7 @@ void cluster__take_failed_step(struct sim_cluster *cluster, uint32_t node,
              ? end.has_ended || end.is_invalid
              : end.has_ended && cluster->now_us < machine->starting_until_us);
     cluster->program_end = end;
-    sim_cluster_violate(cluster,
-                        end.crash[0] != '\0' ? SIM_CHECK_STEP_REFUSED_INPUT
-                        : cannot_restart     ? SIM_CHECK_CANNOT_RESTART
-                        : end.has_ended      ? SIM_CHECK_NODE_ENDED
-                        : end.is_invalid     ? SIM_CHECK_INVALID_STATE
-                                             : SIM_CHECK_STEP_REFUSED_INPUT,
+    sim_cluster_violate(cluster, check_of_end(&end, cannot_restart),
                         "node %u: %s", node,
                         reason != NULL ? reason : "step() refused its input");
     if (cannot_restart) {

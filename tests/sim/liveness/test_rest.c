@@ -1,6 +1,7 @@
 /* Tests what "settles" expects of a cluster that no command drives. Each defect
  * stands beside the nearest Raft that is correct, or only poor. */
 #include <criterion/criterion.h>
+#include <stdint.h>
 #include <string.h>
 
 #include "tests/support/broken_internal.h"

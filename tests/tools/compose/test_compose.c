@@ -9,8 +9,10 @@
 #include "sim/builtin/raft_node.h"
 #include "sim/faults/asks.h"
 #include "sim/scenario/scenario.h"
+#include "sim/simulation.h"
 #include "tests/support/effort.h"
 #include "tools/command/compose/compose.h"
+#include "tools/command/compose/covering.h"
 #include "tools/command/compose/tables.h"
 
 /* The features that a scenario may use only if the node supports them.
@@ -115,9 +117,11 @@ static uint64_t values_of(uint64_t support, uint64_t seed)
     return values;
 }
 
+/* NOLINTBEGIN(bugprone-macro-parentheses): `number` is declared here. */
 #define FOR_EACH_VALUE(number, values)                                         \
     for (uint32_t number = 0; number < COVERING_MAX_VALUES; number++)          \
         if (((values) >> number & 1) != 0)
+/* NOLINTEND(bugprone-macro-parentheses) */
 
 Test(compose, each_block_has_each_lawful_pair_of_values_and_no_other)
 {

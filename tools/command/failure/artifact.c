@@ -6,6 +6,7 @@
 
 #include "sim/base/json.h"
 #include "sim/base/memory.h"
+#include "sim/node/traits.h"
 #include "sim/random/recording.h"
 #include "sim/run/recording_json.h"
 #include "sim/scenario/scenario.h"

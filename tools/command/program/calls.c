@@ -292,6 +292,34 @@ static bool serve_call(struct program_node *node, char **line)
                               call);
 }
 
+/* Returns whether a step may make `call` after `n_calls` others. Otherwise the
+ * node has failed. */
+static bool is_within_limits(struct program_node *node, uint32_t n_calls,
+                             const char *call)
+{
+    if (n_calls >= MAX_CALLS && node->child.prints_stack) {
+        return program_child_hangs(
+            &node->child, sim_phrase("made %u system calls", MAX_CALLS).text,
+            false);
+    }
+    if (sim_kernel_exceeds_disk(node->kernel)) {
+        char text[PROGRAM_PROBLEM_SIZE];
+        snprintf(text, sizeof text,
+                 "has more than %u MiB of data in its files, which is all "
+                 "that raftsim's simulated disk holds.",
+                 SIM_KERNEL_DISK_MIB);
+        return program_child_refuse(&node->child, text);
+    }
+    if (n_calls >= MAX_CALLS) {
+        return program_child_fail(
+            &node->child,
+            "made %u system calls without waiting for anything, the last "
+            "of them %.*s",
+            MAX_CALLS, (int)strcspn(call + 2, "\""), call + 2);
+    }
+    return true;
+}
+
 bool program__exchange(struct program_node *node, char **output)
 {
     bool asks = true;
@@ -317,27 +345,8 @@ bool program__exchange(struct program_node *node, char **output)
         if (node->kernel == NULL || strncmp(*output, "[\"", 2) != 0) {
             return true;
         }
-        if (n_calls >= MAX_CALLS && node->child.prints_stack) {
-            return program_child_hangs(
-                &node->child,
-                sim_phrase("made %u system calls", MAX_CALLS).text, false);
-        }
-        if (sim_kernel_exceeds_disk(node->kernel)) {
-            char text[PROGRAM_PROBLEM_SIZE];
-            snprintf(text, sizeof text,
-                     "has more than %u MiB of data in its files, which is all "
-                     "that raftsim's simulated disk holds.",
-                     SIM_KERNEL_DISK_MIB);
-            return program_child_refuse(&node->child, text);
-        }
-        if (n_calls >= MAX_CALLS) {
-            return program_child_fail(
-                &node->child,
-                "made %u system calls without waiting for anything, the last "
-                "of them %.*s",
-                MAX_CALLS, (int)strcspn(*output + 2, "\""), *output + 2);
-        }
-        if (!serve_call(node, output)) {
+        if (!is_within_limits(node, n_calls, *output) ||
+            !serve_call(node, output)) {
             return false;
         }
         asks = **output == '\0';

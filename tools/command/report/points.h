@@ -2,6 +2,8 @@
 #ifndef TOOLS_POINTS_H
 #define TOOLS_POINTS_H
 
+#include <stdint.h>
+
 #include "sim/simulation.h"
 
 enum point {

@@ -1,9 +1,11 @@
 /* Checks that each required scenario of `raftsim test` has reached its point:
  * the situation that it is for. A Raft may be too quick or too slow for the
  * script's waits, so a scenario that has not gets other timings. */
+#include <cjson/cJSON.h>
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
+#include "sim/scenario/scenario.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/strvec.h"

@@ -35,6 +35,7 @@
 #include "tools/command/report/report.h"
 #include "tools/command/runner/request.h"
 #include "tools/command/runner/runner.h"
+#include "tools/command/runner/tail.h"
 #include "tools/command/subcommands/replay/debug.h"
 
 struct replayer {

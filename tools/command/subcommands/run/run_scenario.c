@@ -28,6 +28,7 @@
 #include "tools/command/report/origin.h"
 #include "tools/command/runner/draws.h"
 #include "tools/command/runner/runner.h"
+#include "tools/command/runner/tail.h"
 #include "tools/command/subcommands/run/run.h"
 
 /* --- the trace ------------------------------------------------------------ */

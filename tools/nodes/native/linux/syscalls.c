@@ -1,5 +1,7 @@
 #include "tools/nodes/native/linux/syscalls.h"
 
+#include <assert.h>
+
 static const char *const names[N_SYSCALLS] = {
 #include <tools/nodes/native/call_names.h> /* made by call-names */
 };
