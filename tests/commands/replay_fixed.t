@@ -163,6 +163,12 @@ There are rivals in two elections. After the change, nodes vote twice only in th
   $ raftsim replay f --node "$node" --search 1 | pick -o '^FIXED: [a-z ]*rule'
   FIXED: the run now keeps the rule
 
+That run commits nothing before its last election. Without the rule, it has no evidence of a fix.
+
+  $ python3 -c 'import json, sys; saved = json.load(sys.stdin); del saved["guilty"]; print(json.dumps(saved))' <f/figure-8-1.json >bare.json
+  $ raftsim replay bare.json --node "$node" --search 1 | pick -o '^UNDECIDED: [a-z ]*evaluated'
+  UNDECIDED: the check was never evaluated
+
 ## A correct leader that repeats a rejected request is not guilty of a stall
 
   $ raftsim run test/back-pressure --seed 7 --set expect.progress_within=1us --failures f >/dev/null

@@ -110,7 +110,9 @@ static const char *lack_of_evidence(const struct artifact *artifact,
     if (replay->same_hash && !is_of_scenario) {
         return "UNDECIDED: the run is the same, so only its check has changed";
     }
-    for (uint32_t i = 0; i < sim_property_count(); i++) {
+    /* A step that now keeps its rule may leave the property nothing to see. */
+    bool has_rule = replay->root_cause.step > 0;
+    for (uint32_t i = 0; !has_rule && i < sim_property_count(); i++) {
         enum sim_property property = (enum sim_property)i;
         if (strcmp(artifact->failure.what, sim_property_name(property)) == 0 &&
             sim_result_evaluated(result, property) == 0 &&
