@@ -33,11 +33,11 @@ A baseline accepts the known causes of a test, and no others.
 
   $ toy "$(abort_in 3)"; check --update-baseline | last; identities
   Wrote b.json with 1 cause, 1 of them new.
-  PASSED: 45 runs; 1 known cause ended 44% of the runs
+  PASSED: 45 runs; 1 known cause ended 42% of the runs
   {'crash': 'crash in lead@toy.c from count_votes@toy.c', 'function': 'lead', 'statement': 'if (raft->term == 3) abort(); from if (n > raft->settings.members / 2) { lead(raft);'} False
   $ toy "1i// moved
   > $(abort_in 3)"; check --runs 55 --start-from 9000 --junit r.xml | last
-  PASSED: 55 runs; 1 known cause ended 41% of the runs
+  PASSED: 55 runs; 1 known cause ended 40% of the runs
   $ pick -A1 'name="known cause' <r.xml | pick -o '<skipped'
   <skipped
   $ toy "$(abort_in 3); $(abort_in 5)"; check --stop-after 1 --json r.json >out
@@ -50,7 +50,7 @@ A baseline accepts the known causes of a test, and no others.
   $ twice='s/free_to = .*/free_to = true;/; s/yes && raft->voted_for == 0/yes/'
   $ toy "$twice"; check --update-baseline | last; identities
   Wrote b.json with 1 cause, 1 of them new.
-  PASSED: 45 runs; 1 known cause ended 31% of the runs
+  PASSED: 45 runs; 1 known cause ended 28% of the runs
   {'rule': 'one_vote', 'function': 'take_ask'} False
   $ toy "$twice; s/if (n > raft/if (n >= raft/"; check --stop-after 1 --json r.json | last
   FAILED: 1 cause in 1 run; 14 topics not reached
@@ -171,7 +171,7 @@ A test's update keeps the sweep's rates.
   [3]
   $ raftsim merge 2.json 1.json --baseline b.json --update-baseline | last; cmp b.json whole.json
   Wrote b.json with 1 cause, 1 of them new.
-  PASSED: 45 runs; 1 known cause ended 44% of the runs
+  PASSED: 45 runs; 1 known cause ended 42% of the runs
   $ refused raftsim merge 1.json 2.json
   raftsim: the shards had --baseline, so give it here too
   $ refused check --shard 1/2 --update-baseline

@@ -92,8 +92,8 @@ A file with "compose" is another scenario for each seed.
 ## A pass says how many pairs of faults it has reached (all)
 
   $ tick='--node ../build/tests/tick.so'
-  $ raftsim test $tick --runs required 2>/dev/null | pick '^The search'
-  The search reached 17 of 121 pairs of fault kinds; --runs 279 tries them all.
+  $ raftsim test $tick --runs required 2>/dev/null | unwrap | pick -o 'The search.*conditions.'
+  The search reached 20 of 121 pairs of fault kinds; --runs 279 tries them all. It met 113 of 461 pairs of conditions.
 
 A composed run counts even if no fault could stay at its end.
 
@@ -117,11 +117,11 @@ A composed run counts even if no fault could stay at its end.
 
 ## A Raft without a no-op gets a snapshot of a new term while its old leader is cut off (all)
 
-These are the first seeds with that prelude. It is over after a second.
+That prelude is over after a second. These are its first seeds in which a client reaches the new leader in time.
 
   $ command -v go >/dev/null || exit 80
   $ slow; raftsim build-go ../tests/nodes/lab/raft -o lab 2>/dev/null
-  $ for seed in 6 12 26 53; do
+  $ for seed in 9 19 37 42; do
   >   raftsim run test/composed --seed $seed --portable --node ./lab --trace trace --json |
   >     pick -o ': isolation of the leader, then partition of the leader with the clients, then snapshot of all' >/dev/null
   >   pick -o '^\[ *0\..* writes .* snapshot up to [0-9]* of term [2-9]' <trace >/dev/null
@@ -130,10 +130,10 @@ These are the first seeds with that prelude. It is over after a second.
 ## A lease that is measured by the time of day gives a stale read (all)
 
   $ slow; leasing='--node ../tests/python/leasing.py'
-  $ DEFECT=lease_by_time_of_day raftsim run test/composed --portable --seed 3 $leasing -q 2>/dev/null | pick -o '^FAILED: [a-z]*'
+  $ DEFECT=lease_by_time_of_day raftsim run test/composed --portable --seed 11 $leasing -q 2>/dev/null | pick -o '^FAILED: [a-z]*'
   FAILED: linearizability
   [1]
-  $ raftsim run test/composed --portable --seed 3 $leasing -q >/dev/null 2>&1
+  $ raftsim run test/composed --portable --seed 11 $leasing -q >/dev/null 2>&1
 
 ## Composed faults of clocks do not accuse a Raft with leases (all)
 

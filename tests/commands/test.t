@@ -52,7 +52,8 @@ The lines of causes, without the numbers that depend on the swarms.
   composed          passed      18 runs
   swarms            passed      32 runs
   
-  The search reached 31 of 225 pairs of fault kinds; --runs 808 tries them all.
+  The search reached 31 of 225 pairs of fault kinds; --runs 808 tries them all. It
+  met 187 of 973 pairs of conditions.
   PASSED: 140 runs (raftsim's built-in library)
   $ ls
 

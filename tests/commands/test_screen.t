@@ -25,7 +25,8 @@ Without -v, the verdict of `raftsim test` fits a terminal of 80 by 24.
   Vote per Term, Monotonic Term, Durable before Acknowledged, Committed on a
   Quorum and Progress. These held, but were tested only in part: Exactly Once and
   Linearizability.
-  The search reached 17 of 121 pairs of fault kinds; --runs 279 tries them all.
+  The search reached 20 of 121 pairs of fault kinds; --runs 279 tries them all. It
+  met 113 of 461 pairs of conditions.
   Not tested: its reads, its answers to clients, its state machine, 13 features, 2
   properties and 4 rules. -v has the details.
   PASSED: 58 runs (--node ./tick.so)
@@ -41,7 +42,7 @@ It stays that short with many findings and long names, and its last line keeps t
   >   for rule in "one_vote term_never_falls higher_term_wins heeds_leader durable_first".split()]' >many.json
   $ raftsim merge many.json >out; fits 16 <out; pick '^(Tested|-v shows|Note|PASSED)' <out
   Tested: --node xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx
-  -v shows 3 more causes that did not fail the test.
+  -v shows 4 more causes that did not fail the test.
   Note: 1 scenario left out by --set.
   PASSED: 58 runs; 5 safety rules were broken, which fails with --rules
 

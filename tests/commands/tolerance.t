@@ -122,11 +122,11 @@ builds the toy Raft in that way.
 ## The failure names the fault, and can be explained and shrunk (all)
 
   $ toy "$needs_all"
-  $ raftsim test --node ./toy.so --runs 10 --max-wall-time 10m -qv >out
+  $ raftsim test --node ./toy.so --runs 12 --max-wall-time 10m -qv >out
   [1]
   $ unwrap <out | pick -o 'The failure of a minority stops the majority|with node . down and a majority working, [^(]*committed'
   The failure of a minority stops the majority
-  with node 2 down and a majority working, node 3 leads, but no new command was committed
+  with node 3 down and a majority working, node 2 leads, but no new command was committed
   $ raftsim run raftsim-failures/shrunk/*.json --node ./toy.so --json | members check
   "check":"progress.minority_not_tolerated"
   "check":"progress.minority_not_tolerated"

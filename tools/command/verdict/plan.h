@@ -29,6 +29,7 @@ struct test_entry {
     uint32_t repeats;
     bool has_run;           /* Whether this shard has made a required run. */
     bool has_reached_point; /* Whether a run did what the scenario is for. */
+    bool has_failed;        /* Whether its latest run has ended at a failure. */
 };
 
 struct test_plan {

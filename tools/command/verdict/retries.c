@@ -51,6 +51,7 @@ void test_note_point(struct test *test, size_t index,
     bool counts =
         !outcome->was_idle && outcome->counts[RUN_COUNT_NO_LASTING_FAULT] == 0;
     entry->has_run = true;
+    entry->has_failed = outcome->failure != NULL;
     entry->has_reached_point =
         entry->has_reached_point || point == POINT_NONE ||
         (counts && (outcome->points & POINT_BIT(point)) != 0 &&
@@ -106,7 +107,8 @@ static bool retry_all(struct test *test, size_t attempt)
         struct test_source source = {entry->topic, i,
                                      .name = entry->scenario.name};
         uint64_t seed = entry->required_seeds + 1 + attempt;
-        if (!misses_point(entry)) {
+        /* Other timings do not help against a known or allowed failure. */
+        if (!misses_point(entry) || entry->has_failed) {
             continue;
         }
         source.file = write_retimed(test, &source, seed, percents[attempt]);
