@@ -169,6 +169,13 @@ That run commits nothing before its last election. Without the rule, it has no e
   $ raftsim replay bare.json --node "$node" --search 1 | pick -o '^UNDECIDED: [a-z ]*evaluated'
   UNDECIDED: the check was never evaluated
 
+## The last steps that a program's run keeps are those that a second run would show (all)
+
+With --trace, a run keeps none, and is repeated for them.
+
+  $ failed() { DEFECT=figure_8 raftsim run test/figure-8 --portable --rules --details --node ../tests/python/threaded.py "$@" | pick '^ *\[ *[0-9]'; }
+  $ failed >kept; failed --trace trace >repeated; cmp kept repeated && [ "$(wc -l <kept)" -gt 5 ]
+
 ## A correct leader that repeats a rejected request is not guilty of a stall
 
   $ raftsim run test/back-pressure --seed 7 --set expect.progress_within=1us --failures f >/dev/null

@@ -365,9 +365,10 @@ static enum exit_code run_once(struct run *run, const char *path,
                             .remarks = &remarks,
                             .strict = run->request.strict && !run->many_seeds};
     run->runner.samples = run->request.samples ? &samples : NULL;
-    run->runner.tail =
-        program_is_type(simulation->node_type) && !run_is_brief(run) ? &tail
-                                                                     : NULL;
+    /* Tracing costs up to a fifth of a run, which many seeds should not pay. */
+    bool keeps_tail = program_is_type(simulation->node_type) &&
+                      !run_is_brief(run) && !run->many_seeds;
+    run->runner.tail = keeps_tail ? &tail : NULL;
     make_run(run, &report, bar ? &run->bar : NULL, &outcome, &difference);
     report.samples = run->runner.samples;
     run->runner.samples = NULL;
