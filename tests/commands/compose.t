@@ -86,7 +86,7 @@ A file with "compose" is another scenario for each seed.
 
 ## A long test reaches every pair of faults (long)
 
-  $ slow; raftsim test --node ../build/tests/tick.so --runs 800 2>/dev/null | pick '^The search'
+  $ slow; raftsim test --node ../build/tests/tick.so --runs 800 2>/dev/null | pick -o '^The search[^.]*.'
   The search reached all 121 pairs of fault kinds.
 
 ## A pass says how many pairs of faults it has reached (all)

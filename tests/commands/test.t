@@ -67,7 +67,7 @@ The lines of causes, without the numbers that depend on the swarms.
   acknowledged-unsynced.json nodes:3 nodes:1 nodes:5
   busy-snapshots.json nodes:3
   commands-while-deposed.json nodes:3
-  composed.json nodes:3
+  composed.json nodes:3 nodes:4
   corrupted-log.json nodes:3
   corrupted-snapshot.json nodes:3
   corrupted-start.json nodes:3
