@@ -106,13 +106,13 @@ A composed run counts even if no fault could stay at its end.
   $ $mutant test --runs 30 --stop-after 1 --no-shrink -j 1 --node builtin --json v.json >out
   [1]
   $ pick '^(Faults|Repeat):' <out | sed "s#$mutant#raftsim#"
-  Faults: removal of the leader, then clog between the leader and a follower, then joint addition; meanwhile isolation of that node at elections, early timeout of the previous leader at elections
+  Faults: growing delay to the leader, then cut from the leader, then removal of the leader; meanwhile snapshot of that node at votes
   Repeat: raftsim run test/composed --seed 4 --portable
   $ $mutant replay raftsim-failures | pick -o 'STILL FAILING' | uniq
   STILL FAILING
   [1]
   $ raftsim merge v.json | pick -o '^Faults: [a-z]*'
-  Faults: removal
+  Faults: growing
   [1]
 
 ## A Raft without a no-op gets a snapshot of a new term while its old leader is cut off (all)
