@@ -213,17 +213,28 @@ require() { # PURPOSE...
 
 # --- building -----------------------------------------------------------------
 
-# configure DIRECTORY COMPILER [OPTION...]: sets a build up, or lets one that is
-# there look at the machine again. That takes seconds, and nothing is compiled anew
-# unless something has changed.
+# Prints what Meson would find on this machine, as far as ninja does not watch it.
+describe_machine() {
+    say "$PATH ${PKG_CONFIG_PATH-}"
+    cksum /var/lib/dpkg/status 2>/dev/null || true
+    git rev-parse --is-shallow-repository 2>/dev/null || true
+    missing_of view symbols server playground libraft etcd suites scripts native \
+        browser clients valgrind
+}
+
+# configure DIRECTORY COMPILER [OPTION...]: sets a build up. One that is there looks at
+# the machine again, which takes many seconds, only if that or an option has changed.
 configure() {
     directory=$1
     compiler=$2
     shift 2
-    if [ -f "$directory/build.ninja" ]; then
+    conditions="$* $(describe_machine)"
+    if [ ! -f "$directory/build.ninja" ]; then
+        CC=$compiler meson setup "$directory" "$@"
+    elif [ "$conditions" = "$(cat "$directory/conditions.txt" 2>/dev/null)" ]; then
+        ninja -C "$directory" build.ninja
+    else
         meson configure --clearcache "$directory" &&
             meson setup --reconfigure "$directory" "$@"
-    else
-        CC=$compiler meson setup "$directory" "$@"
-    fi
+    fi && say "$conditions" >"$directory/conditions.txt"
 }

@@ -96,7 +96,8 @@ def count(measure):
     """{run: instructions a step}"""
     jobs = os.cpu_count() or 1
     with tempfile.TemporaryDirectory() as folder:
-        raftsim = stripped(os.path.join(os.path.dirname(measure), "../raftsim"), folder)
+        optimized = os.path.join(os.path.dirname(measure), "../raftsim-optimized")
+        raftsim = stripped(optimized, folder)
         parts = {}
         if "--quick" not in sys.argv:
             measure = stripped(measure, folder)

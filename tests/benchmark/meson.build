@@ -10,7 +10,7 @@ if counts_instructions
   foreach name, quick : {'instructions': true, 'instructions_long': false}
     test(name, find_program('check_instructions.py'),
       args: quick ? [measure.full_path(), built_by, '--quick'] : [measure, built_by],
-      depends: raftsim,
+      depends: raftsim_optimized,
       suite: quick ? 'benchmark' : ['benchmark_long', 'long'],
       timeout: 120,
       workdir: source,

@@ -1,4 +1,4 @@
-what_is_installed = [raftsim, sim_installed, sim_library, raft_installed,
+what_is_installed = [raftsim_installed, sim_installed, sim_library, raft_installed,
   raft_library, manual_pages, has_native ? [native_kit, native_inside] : []]
 if can_compile_wasm
   what_is_installed += playground_page

@@ -1,5 +1,15 @@
-# What is installed under share/ beside the command: man pages, completions,
+# The installed command, and what goes under share/ beside it: man pages, completions,
 # example scenarios with their schema, and the guides.
+
+# Meson cannot rename a program when it installs it.
+raftsim_installed = custom_target('installed-command',
+  input: raftsim_optimized,
+  output: 'raftsim',
+  command: ['cp', '@INPUT@', '@OUTPUT@'],
+  install: true,
+  install_dir: get_option('bindir'),
+  install_tag: 'runtime',
+)
 
 # The command prints its own pages, so a cross build goes without them, unless it
 # can run what it builds.
