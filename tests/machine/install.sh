@@ -66,6 +66,18 @@ cp tick.so "$nodes/moved.so"
 "$raftsim" run some.json --node moved --seed 5 >out || fail "$(cat out)"
 grep -q "hash  *$hash" out || fail "--node NAME ran another node"
 
+# The included adapters can be built from what is installed.
+build_adapter=$(find "$scratch/root" -name build-adapter)
+echo '{"duration": "2s"}' >calm.json
+for library in libraft etcd; do
+    ! grep -q "^$library|" "$build/left-out.txt" || continue
+    PKG_CONFIG_SYSROOT_DIR='' "$source/support/checkout.sh" $library $library
+    case $library in libraft) flags=-lraft ;; *) flags= ;; esac
+    CFLAGS=$flags "$build_adapter" $library $library $library.so ||
+        fail "the adapter for a checkout of $library"
+    "$raftsim" run calm.json --node ./$library.so >out || fail "$(cat out)"
+done
+
 # raft/ is a library of its own.
 for compiler in "$*" "c++ -x c++ -std=c++11"; do
     command -v "${compiler%% *}" >/dev/null || continue

@@ -23,7 +23,7 @@ test('install', find_program('install.sh'),
   args: ['meson', meson.project_build_root(), cc.cmd_array()],
   depends: what_is_installed,
   suite: 'machine',
-  timeout: 120,
+  timeout: 900,
 )
 
 # An installation over a release leaves none of its old files, and all of the user's.

@@ -3,7 +3,7 @@
 
 guides.py TOP
 
-They are all pages of the tree, and whatever their links lead to.
+They are all pages of the tree, whatever their links lead to, and ADAPTER_SOURCES.
 A folder stands for its README.md. Without one, it stands for the files in it, unless it
 is a module of raftsim's own sources.
 """
@@ -19,6 +19,12 @@ LINK_PATH = re.compile(r"\]\(<?([^)>#:\s]+)[)>#\s]|^ {0,3}\[[^\]]+\]: *([^#:\s]+
 # Below these, a folder gets only the files that pages link to.
 MODULES = ("sim", "tools/command", "tools/nodes/native", "tools/server_file",
            "tools/symbols")
+
+# tools/nodes/build-adapter needs these, each at its place in the tree.
+ADAPTER_SOURCES = ("sim/answers.h", "sim/configuration.h", "sim/node.h",
+                   "sim/node/describe.h", "tools/nodes/libraft*.[ch]",
+                   "tools/nodes/etcd/*.[ch]", "tools/nodes/etcd/build-library",
+                   "tools/nodes/etcd/library/*.go")
 
 
 def linked_files(top: Path, path: Path) -> list[Path]:
@@ -37,6 +43,8 @@ def guide_files(top: Path) -> set[Path]:  # `top` is the root of the source tree
     waiting = [top / "README.md"]
     for folder in "raft", "scenarios", "sim", "tests", "tools":
         waiting += (top / folder).rglob("*.md")
+    for pattern in ADAPTER_SOURCES:
+        waiting += top.glob(pattern)
     while waiting:
         file = waiting.pop()
         if file in found or not file.is_relative_to(top):

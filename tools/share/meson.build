@@ -58,11 +58,12 @@ install_subdir('../../scenarios',
 fs = import('fs')
 guides = run_command(find_program('guides.py'), meson.project_source_root(),
   check: true)
+guide_programs = ['tools/nodes/build-adapter', 'tools/nodes/etcd/build-library']
 foreach file : guides.stdout().strip().split('\n')
   if not file.startswith('scenarios/')
     install_data('../..' / file,
       install_dir: guide_directory / fs.parent(file),
-      install_mode: 'rw-r--r--',
+      install_mode: file in guide_programs ? 'rwxr-xr-x' : 'rw-r--r--',
       install_tag: 'runtime',
     )
   endif

@@ -15,7 +15,8 @@
 
 /* --- the half in Go ------------------------------------------------------- */
 
-/* This file is in the same folder as etcd.so. */
+/* This file is in the same folder as etcd.so. With EMBED_LIBRARY, it is a part
+ * of the adapter, which can then be renamed or put beside another build. */
 #define LIBRARY "etcd.so.go"
 
 static struct {
@@ -32,6 +33,28 @@ static void fail(const char *path, const char *problem)
     fprintf(stderr, "etcd.so: cannot load %s: %s\n", path, problem);
     abort();
 }
+
+#ifdef EMBED_LIBRARY
+
+__asm__(".pushsection .rodata\n"
+        "library_begin: .incbin \"" LIBRARY "\"\n"
+        "library_end:\n"
+        ".popsection");
+extern const char library_begin[] __attribute__((visibility("hidden")));
+extern const char library_end[] __attribute__((visibility("hidden")));
+
+/* Writes a path from which this process has not loaded the library yet. */
+static void locate(char *path, size_t size)
+{
+    ssize_t length = library_end - library_begin;
+    int file = memfd_create(LIBRARY, MFD_CLOEXEC);
+    if (file < 0 || write(file, library_begin, (size_t)length) != length) {
+        fail(LIBRARY, strerror(errno));
+    }
+    snprintf(path, size, "/proc/self/fd/%d", file);
+}
+
+#else
 
 /* Copies the file into memory, so that the linker loads the library anew. */
 static void copy(char *path, size_t size)
@@ -53,6 +76,21 @@ static void copy(char *path, size_t size)
     close(from);
     snprintf(path, size, "/proc/self/fd/%d", to);
 }
+
+static void locate(char *path, size_t size)
+{
+    Dl_info self;
+    if (dladdr((void *)&library, &self) != 0) {
+        const char *slash = strrchr(self.dli_fname, '/');
+        int length = slash == NULL ? 0 : (int)(slash + 1 - self.dli_fname);
+        snprintf(path, size, "%.*s" LIBRARY, length, self.dli_fname);
+    }
+    if (library.process != 0) {
+        copy(path, size);
+    }
+}
+
+#endif
 
 static void *find(void *handle, const char *path, const char *name)
 {
@@ -80,16 +118,8 @@ static void make_room_for_runtime(void)
 
 static void load(void)
 {
-    Dl_info self;
     char path[4096] = LIBRARY;
-    if (dladdr((void *)&library, &self) != 0) {
-        const char *slash = strrchr(self.dli_fname, '/');
-        int length = slash == NULL ? 0 : (int)(slash + 1 - self.dli_fname);
-        snprintf(path, sizeof path, "%.*s" LIBRARY, length, self.dli_fname);
-    }
-    if (library.process != 0) {
-        copy(path, sizeof path);
-    }
+    locate(path, sizeof path);
     make_room_for_runtime();
     void *handle = dlopen(path, RTLD_NOW | RTLD_LOCAL);
     *(void **)&library.create = find(handle, path, "EtcdCreate");
