@@ -16,6 +16,10 @@ extern "C" {
 bool sim_node_type_check(const struct sim_node_type *type,
                          char problem[SIM_NODE_TYPE_PROBLEM_SIZE]);
 
+/* Returns a copy in which every field may be read. The table of an earlier
+ * release ends before the later fields, and those are zero in the copy. */
+struct sim_node_type sim_node_type_extend(const struct sim_node_type *type);
+
 /* The table with all its functions, for calling, but for those of members and
  * snapshots: NULL says that the type does not know of them. Messages without
  * classify() are SIM_MESSAGE_OTHER, those without describe() say nothing, and

@@ -71,7 +71,8 @@ struct sim_exemption sim_exemption_of(const struct sim_node_type *type,
 uint32_t sim_features_of(const struct sim_node_type *type,
                          uint32_t machine_version)
 {
-    bool lacks_reads = type->program != NULL && machine_version != 0 &&
-                       machine_version < type->program->reads_since;
+    const struct sim_program *program = sim_program_of(type);
+    bool lacks_reads = program != NULL && machine_version != 0 &&
+                       machine_version < program->reads_since;
     return type->features & ~(lacks_reads ? (uint32_t)SIM_FEATURE_READS : 0u);
 }

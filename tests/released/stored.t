@@ -103,6 +103,25 @@ The simulated machine has changed since, so a run that passes proves nothing.
   STILL FAILING
   [1]
 
+## No command reads past the table of a release's adapter (all)
+
+  $ scenario '"expect": {"commits_at_least": 1000000}' >fails.json
+  $ old() { raftsim "$@" --node ./old.so &>log; echo "$1 $?"; }
+  $ for size in $(sed -n 's/^SIZE(struct sim_node_type, \(.*\))/\1/p' $released/*/sim/node.def); do
+  >   cc -shared -fPIC -I../tests/.. -DTABLE_SIZE=$size $released/short_table.c ../tests/nodes/tick_raft.c -o old.so
+  >   old run fails.json --failures saved
+  >   old replay saved
+  >   old explain fails.json
+  >   old sweep writes.json --seeds 1..2 -j 1
+  >   old test --runs 1 -j 1; pick -o '^UNDECIDED' <log
+  > done | sort -u
+  UNDECIDED
+  explain 1
+  replay 1
+  run 1
+  sweep 0
+  test 1
+
 ## Each file of a server that a release has shipped is still there, for its saved failures
 
 Before such a file is changed, copy it into a folder of servers/earlier. That is machine-6

@@ -1,11 +1,20 @@
 #include "sim/node/node_type.h"
 
 #include <criterion/criterion.h>
+#include <stddef.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
 
 #include "sim/builtin/raft_node.h"
+#include "sim/check/checker.h"
+#include "sim/faults/asks.h"
+#include "sim/scenario/scenario.h"
+#include "sim/simulation.h"
 #include "tests/support/broken_node.h"
 #include "tests/support/broken_run.h"
+#include "tests/support/sim_harness.h"
 
 /* --- what is right for a table -------------------------------------------- */
 
@@ -25,7 +34,8 @@ static const char *problem_of(struct sim_node_type type)
 Test(node_type, names_what_is_wrong)
 {
     EXPECT((void)0, "none");
-    EXPECT(type.abi = 2, "it was built for node interface 2, but this raftsim has 1");
+    EXPECT(type.abi = 2,
+           "it was built for node interface 2, but this raftsim has 1");
     EXPECT(type.size = 112, "its function table has only 112 bytes");
     EXPECT(type.size += 8, "none"); /* of a later one, with more functions */
     EXPECT(type.create = NULL, "create() is NULL");
@@ -57,6 +67,32 @@ Test(node_type, names_what_is_wrong)
                "its name is invalid: use letters, digits, '-' and "
                "'.', at most 32");
     }
+}
+
+/* Each size that a release had is among these. */
+Test(node_type, nothing_reads_past_a_short_table)
+{
+    static const char text[] = "{'duration': '1s'}";
+    struct sim_scenario *scenario = harness_parse(text, 1);
+    size_t page = (size_t)sysconf(_SC_PAGESIZE);
+    char *pages = aligned_alloc(page, 2 * page);
+    cr_assert_eq(mprotect(pages + page, page, PROT_NONE), 0);
+
+    struct sim_node_type whole = sim_raft_node_type;
+    for (whole.size = offsetof(struct sim_node_type, reason);
+         whole.size <= sizeof whole; whole.size += sizeof(void *)) {
+        char problem[SIM_NODE_TYPE_PROBLEM_SIZE];
+        const struct harness_options options = {
+            .type = memcpy(pages + page - whole.size, &whole, whole.size)};
+        cr_expect(sim_node_type_check(options.type, problem));
+        cr_expect_eq(sim_scenario_lacks(scenario, options.type), 0);
+        cr_expect_eq(harness_run(text, 1, &options).verdict,
+                     SIM_VERDICT_AS_EXPECTED);
+    }
+
+    mprotect(pages + page, page, PROT_READ | PROT_WRITE);
+    free(pages);
+    sim_scenario_free(scenario);
 }
 
 /* --- nodes that show little ----------------------------------------------- */

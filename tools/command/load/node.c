@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "sim/base/json.h"
+#include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "sim/builtin/raft_node.h"
 #include "sim/node/node_type.h"
@@ -108,6 +109,28 @@ static enum exit_code advise_on_file(const char *word)
     return EXIT_BAD_INPUT;
 }
 
+/* Returns a copy with all fields, which the table of an old adapter lacks. Like
+ * the adapter, the copy stays until the process ends. */
+static const struct sim_node_type *keep_table(const struct sim_node_type *table)
+{
+    static struct kept_table {
+        const struct sim_node_type *original;
+        struct sim_node_type copy;
+        struct kept_table *next;
+    } * all;
+
+    struct kept_table *kept = all;
+    while (kept != NULL && kept->original != table) {
+        kept = kept->next;
+    }
+    if (kept == NULL) {
+        kept = sim_calloc(1, sizeof *kept);
+        *kept = (struct kept_table){table, sim_node_type_extend(table), all};
+        all = kept;
+    }
+    return &kept->copy;
+}
+
 static enum exit_code load(const char *path, const struct sim_node_type **type)
 {
     char problem[SIM_NODE_TYPE_PROBLEM_SIZE] =
@@ -135,7 +158,7 @@ static enum exit_code load(const char *path, const struct sim_node_type **type)
         dlclose(library);
         return EXIT_BROKEN;
     }
-    *type = found;
+    *type = keep_table(found);
     return EXIT_AS_EXPECTED;
 }
 
