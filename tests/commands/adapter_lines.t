@@ -22,11 +22,11 @@ runs once, when the adapter is loaded.
   $ mine() { raftsim "$@" --node ./mine.so; }
 
 `ours` and `theirs` print each line with code, and whether it ran. A worker runs the node in its own
-process, so with GCOV_PREFIX it leaves the counters of its runs for gcov.
+process, so it leaves the counters of its runs for gcov.
 
   $ ours() {
   >   rm -f *.gcda
-  >   RAFTSIM_WORKER=1 GCOV_PREFIX=/ mine run test/crashes --portable --json --lines | python3 -c 'if True:
+  >   RAFTSIM_WORKER=1 mine run test/crashes --portable --json --lines | python3 -c 'if True:
   >     import json, sys
   >     for file in json.loads(sys.stdin.readlines()[-1])["lines"]:
   >         for line in file["code"]: print(file["file"], line, int(line in file["ran"]))' | sort
@@ -35,7 +35,7 @@ process, so with GCOV_PREFIX it leaves the counters of its runs for gcov.
   >   "$@" -t *.gcda 2>/dev/null | awk -F: '$3 == "Source" { file = $4 } $1 !~ /-/ && file !~ /\// { print file, $2 + 0, ($1 + 0 > 0) }' | sort
   > }
 
-## A test names the lines that never ran, leaves out raftsim's headers, and leaves no files
+## A test names the lines that never ran, leaves out raftsim's headers, and leaves no temporary files
 
   $ build gcc
   $ mine test --runs 2 -j 2 -v --lcov all.info 2>&1 | pick 'Never ran in known'
@@ -45,7 +45,21 @@ process, so with GCOV_PREFIX it leaves the counters of its runs for gcov.
   SF:known.c
   SF:tick_node.c
   SF:tick_raft.c
-  $ find . -name '*.gcda' -o -path './.tmp/*'
+  $ ls .tmp
+
+## A sweep leaves the counts of all its runs for gcov
+
+  $ build gcc; scenario '"nodes": 3' >s.json
+  $ mine sweep s.json --seeds 1..4 -j 2 -q
+  4 of 4 runs as expected (--node ./mine.so)
+  $ gcov -bt *tick_node.gcda 2>&1 | pick -o 'function create called [0-9]+'
+  function create called 12
+
+## The files of earlier runs and builds do not change a test's lines (all)
+
+  $ build gcc -O2; mine test --runs 4 -j 1 &>/dev/null; build gcc
+  $ mine test --runs 1 --lcov stale.info &>/dev/null; rm *.gcda
+  $ mine test --runs 1 --lcov fresh.info &>/dev/null; cmp stale.info fresh.info
 
 ## The lines are those of gcov (all)
 
@@ -61,7 +75,7 @@ process, so with GCOV_PREFIX it leaves the counters of its runs for gcov.
   $ ours >ours; theirs llvm-cov gcov | diff - ours; pick 'known.* 0$' <ours
   known.c 11 0
   known.c 6 0
-  $ rm *.gcda; mine run test/crashes --portable --json --lines >/dev/null; find . -name '*.gcda' -o -path './.tmp/*'
+  $ mine run test/crashes --portable --json --lines >/dev/null; ls .tmp
 
 ## Workers and shards add up to the same lines (all)
 

@@ -87,27 +87,12 @@ static void make_folder(void)
 
 /* --- writing the counters ------------------------------------------------- */
 
-/* The compilers have no switch for this. So their code gets a folder that
- * cannot exist, and its complaint is dropped. The descriptor of the standard
- * error stays as it is, for the report of a leak checker. */
-static void prevent_files(void)
-{
-    FILE *nowhere = fopen("/dev/null", "w");
-    if (nowhere != NULL) {
-        setenv("GCOV_PREFIX", "/dev/null", 1);
-        stderr = nowhere;
-    }
-}
-
 void line_counters_adopt(void *library)
 {
     /* The first symbol is gcc's, and the second is clang's. */
     if (dlsym(library, "__gcov_master") != NULL ||
         dlsym(library, "__gcov_dump") != NULL) {
         counters.is_on = true;
-        if (getenv("GCOV_PREFIX") == NULL) {
-            atexit(prevent_files);
-        }
     }
 }
 

@@ -6,8 +6,8 @@
 
 #include "tools/command/program/lines.h"
 
-/* Takes an adapter's handle from dlopen(). If the adapter has counters, it will
- * not write .gcda files at the exit, unless the user has set GCOV_PREFIX. */
+/* Takes an adapter's handle from dlopen(). The .gcda files that the adapter
+ * writes at the exit are not affected. */
 void line_counters_adopt(void *library);
 
 /* Call this before starting workers that take lines. It makes their temporary
