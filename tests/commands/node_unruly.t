@@ -201,6 +201,17 @@ Earlier releases saved no site.
   Saved in raftsim-failures/churn-1.json
   [3]
 
+## A single run waits for a slow step, unless it repeats a hang (all)
+
+  $ sed -i 's/sleep(1000 \* node->id)/static int slept; if (!slept++) sleep(7)/' u.c; build; export UNRULY=sleep
+  $ with run s.json -q
+  1 of 1 scenario as expected (--node ./u.so)
+  $ sed -i 's/sleep(7)/sleep(1000)/' u.c; build; RAFTSIM_STEP_SECONDS=1 with run s.json --failures f >/dev/null
+  [3]
+  $ with replay f/s-1.json | pick -o 'hung again.*'
+  hung again: no sign of life for 5.000 s
+  [3]
+
 ## A run of too many steps is not blamed on one of them, and its replay ends (all)
 
   $ sed -i 's/input->now_us + 200000;/input->now_us + 1; usleep(1000);/' u.c; build

@@ -18,6 +18,9 @@
 #include "tools/command/program/program.h"
 #include "tools/command/runner/death.h"
 
+/* A search gives up on a step far sooner. A single run can afford to wait. */
+#define SINGLE_RUN_STEP_US UINT64_C(60000000)
+
 /* Returns a number from /proc/self/status, or 0 if it is not there. */
 static long status_of(const char *key)
 {
@@ -73,13 +76,16 @@ static int work_isolated(struct child_work *self)
 /* Without --max-memory, a leak must still not take the machine. */
 static struct pool_limits limits_of(const struct isolated_work *work)
 {
-    struct pool_limits limits = {.memory_bytes = child_own_memory_limit(),
-                                 .step_us = watchdog_step_limit_us(0)};
+    bool has_hung = work->repeats != NULL && failure_is_hang(work->repeats);
+    struct pool_limits limits = {
+        .memory_bytes = child_own_memory_limit(),
+        .step_us = watchdog_step_limit_us(has_hung ? 0 : SINGLE_RUN_STEP_US)};
     if (limits.memory_bytes == 0) {
         limits.memory_bytes = (uint64_t)sysconf(_SC_PHYS_PAGES) / 2 *
                               (uint64_t)sysconf(_SC_PAGESIZE);
     }
-    if (work->is_slow_run && guard_record() != NULL) {
+    if (has_hung && failure_is_slow_run(work->repeats) &&
+        guard_record() != NULL) {
         limits.silence_us = watchdog_step_limit_us(WORKERS_SILENCE_US);
     }
     return limits;

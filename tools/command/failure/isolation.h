@@ -9,8 +9,9 @@
 /* The child's work. Embed it as the first member of a struct to add context. */
 struct isolated_work {
     enum exit_code (*run)(struct isolated_work *self);
-    /* It repeats a run that took too long, and so has a worker's limit. */
-    bool is_slow_run;
+    /* The saved failure that it repeats, or NULL. A hang gets a worker's
+     * limits, so that it fails as it did there. */
+    const struct failure *repeats;
 };
 
 /* Returns whether runs need a child process. Those of a Raft in a shared object

@@ -318,7 +318,7 @@ static struct attempt attempt_of(const struct artifact *artifact,
                                  const struct runner_options *options,
                                  uint64_t seed)
 {
-    struct attempt attempt = {.base.run = attempt_in_child,
+    struct attempt attempt = {.base = {attempt_in_child, &artifact->failure},
                               .artifact = *artifact,
                               .options = {.simulation = options->simulation,
                                           .node = options->node,

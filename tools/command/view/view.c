@@ -271,7 +271,8 @@ static enum exit_code write_page(struct isolated_work *self)
 static enum exit_code write_page_safely(struct view *view, const char *path)
 {
     const struct subject *subject = &view->subject;
-    struct page_work work = {{.run = write_page}, view, path, NULL};
+    struct page_work work = {
+        {write_page, &subject->artifact.failure}, view, path, NULL};
     struct death death;
     struct death again;
     char text[DEATH_TEXT_SIZE];

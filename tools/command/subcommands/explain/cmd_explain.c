@@ -486,7 +486,7 @@ static enum exit_code explain_in_child(struct explanation *explanation)
     char message[DEATH_TEXT_SIZE];
     struct death death;
     enum exit_code code;
-    explanation->base.is_slow_run = failure_is_slow_run(&artifact->failure);
+    explanation->base.repeats = &artifact->failure;
     if (isolation_run(&explanation->base, &code, &death)) {
         return code;
     }

@@ -138,7 +138,8 @@ static const struct help_line environment[] = {
     {"RAFTSIM_NODES", "Folders with adapters, separated by ':'."},
     {"RAFTSIM_STEP_SECONDS",
      "How long one step may take, not counting waits for a busy "
-     "machine (default: 20 for a program, and 5 for an adapter)."},
+     "machine (default: 20 for a program; for an adapter, 5 in a search "
+     "or the replay of a hang, and otherwise 60)."},
     {"RAFTSIM_MEMORY_MIB",
      "How much memory each process of a program may use (default: 4096)."},
     {NULL, NULL},

@@ -219,10 +219,7 @@ static enum exit_code replay_isolated(struct replayer *replaying,
                                       const char *path)
 {
     struct replay_work work = {
-        {replay_in_child, failure_is_slow_run(&artifact->failure)},
-        replaying,
-        artifact,
-        path};
+        {replay_in_child, &artifact->failure}, replaying, artifact, path};
     struct replay replay = {.has_recording = false};
     struct death death;
     enum exit_code code;

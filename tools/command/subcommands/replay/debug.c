@@ -108,7 +108,7 @@ static enum exit_code find_stop(struct program_breakpoint *stop,
                                 const char **problem)
 {
     struct stop_search finding = {
-        {.run = find},
+        {find, &artifact->failure},
         stop,
         artifact,
         {.simulation = options->simulation, .node = options->node},
