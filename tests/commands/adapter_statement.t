@@ -255,6 +255,26 @@ A follower that does not save its entries has its line.
   FAILED:
   [1]
 
+## A search that gets no processor for a long time finds the same statement (long)
+
+The first rerun stops itself and the process that searches, and both go on 25 seconds later.
+
+  $ raftsim init --with-bug >/dev/null
+  $ plant my_raft.c 's/^#define MAX_ENTRIES/#include <stdio.h>\n#include <signal.h>\n#include <unistd.h>\nstatic int creator;\n&/
+  >   s/^    return raft;/creator = getpid(); &/
+  >   s/^    switch ((enum raft_type)/char text[99]; sprintf(text, "sh starve.sh %d %d", creator, getpid()); if (getpid() != creator) system(text); &/'
+  $ echo 'mkdir starved && kill -STOP "$@" && sleep 25 && kill -CONT "$@"' >starve.sh
+  $ build -g my_*.c && guilty | pick '^line: raft'; ls -d starved
+  line: raft->voted_for = candidate;
+  starved
+
+## A statement after a long loop is found (all)
+
+  $ raftsim init --with-bug >/dev/null
+  $ plant my_raft.c 's/^    switch ((enum raft_type)/for (volatile int i = 0; message->type == REQUEST_VOTE \&\& i < 10000; i++) {}\n&/'
+  $ build -g my_*.c && guilty | pick '^line: raft'
+  line: raft->voted_for = candidate;
+
 ## A library in Go (all)
 
   $ [ -z "$(left_out etcd)" ] || exit 80

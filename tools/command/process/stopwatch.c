@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "sim/base/numbers.h"
@@ -24,7 +25,7 @@ enum { FIELD_STATE = 3, FIELD_FIRST_TIME = 14, FIELD_LAST_TIME = 17 };
 /* Returns a static copy of a file of /proc, which is empty if that is gone. */
 static const char *read_proc(pid_t thread, const char *name)
 {
-    static char text[4096];
+    static _Thread_local char text[4096];
     FILE *file =
         fopen(sim_phrase("/proc/%ld/%s", (long)thread, name).text, "re");
     text[file != NULL ? fread(text, 1, sizeof text - 1, file) : 0] = '\0';
@@ -97,4 +98,22 @@ bool stopwatch_has_reached(struct stopwatch *stopwatch, pid_t process,
         stopwatch_add(stopwatch, stopwatch_sample_of(process, now_us));
     }
     return stopwatch->taken_us >= limit_us;
+}
+
+static uint64_t read_clock_us(clockid_t clock)
+{
+    struct timespec time = {0};
+    clock_gettime(clock, &time);
+    return (uint64_t)time.tv_sec * 1000000u + (uint64_t)time.tv_nsec / 1000u;
+}
+
+uint64_t stopwatch_own_thread_us(void)
+{
+    return read_clock_us(CLOCK_THREAD_CPUTIME_ID);
+}
+
+uint64_t stopwatch_other_threads_us(void)
+{
+    uint64_t own_us = stopwatch_own_thread_us();
+    return sim_max(read_clock_us(CLOCK_PROCESS_CPUTIME_ID), own_us) - own_us;
 }

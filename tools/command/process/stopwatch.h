@@ -49,4 +49,8 @@ struct stopwatch_sample stopwatch_sample_of(pid_t process, uint64_t now_us);
 /* Adds the time between the latest sample and this one. */
 void stopwatch_add(struct stopwatch *stopwatch, struct stopwatch_sample sample);
 
+/* Return the processor time of this thread, and of the rest of its process. */
+uint64_t stopwatch_own_thread_us(void);
+uint64_t stopwatch_other_threads_us(void);
+
 #endif

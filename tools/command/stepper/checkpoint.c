@@ -6,6 +6,7 @@
 #include <errno.h>
 #include <glob.h>
 #include <poll.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/mman.h>
@@ -13,9 +14,20 @@
 #include <unistd.h>
 
 #include "tools/command/cli/wall_clock.h"
+#include "tools/command/process/stopwatch.h"
 #include "tools/command/runner/runner.h"
 
-#define MAX_WAIT_FOR_THREADS_MS 500u
+/* Work is counted in traps, so that its limit does not depend on the machine.
+ */
+#define TRAPS_PER_FORK 200u
+#define TRAPS_PER_ENDLESS_RERUN 200000u
+#define MAX_WORK 4000000u
+
+/* Threads that are still busy after this much processor time never rest. */
+#define BUSY_THREADS_US UINT64_C(500000)
+
+/* A rerun that has slept for this long waits for something that never comes. */
+#define BLOCKED_US UINT64_C(20000000)
 
 struct server {
     struct child_work base;
@@ -42,7 +54,11 @@ static int serve(struct child_work *self)
         if (rerun == 0) {
             rerun_perform(server->step, server->memory);
         }
-        while (rerun > 0 && waitpid(rerun, NULL, 0) < 0 && errno == EINTR) {
+        int status = 0;
+        while (rerun > 0 && waitpid(rerun, &status, 0) < 0 && errno == EINTR) {
+        }
+        if (WIFSIGNALED(status) && WTERMSIG(status) == SIGPROF) {
+            server->memory->work += TRAPS_PER_ENDLESS_RERUN;
         }
         if (write(STDIN_FILENO, &byte, 1) != 1) {
             break;
@@ -60,7 +76,8 @@ static size_t count_running_threads(void)
         FILE *file = fopen(paths.gl_pathv[i], "r");
         char state = 'S';
         if (file != NULL) {
-            count += fscanf(file, "%*[^)]) %c", &state) == 1 && state != 'S';
+            count += fscanf(file, "%*[^)]) %c", &state) == 1 &&
+                     (state == 'R' || state == 'D');
             fclose(file);
         }
     }
@@ -73,8 +90,9 @@ struct checkpoint checkpoint_take(uint64_t number, const struct node_step *step,
 {
     /* A fork lacks the other threads, such as those of Go's garbage collector,
      * so it could not finish what they have begun. */
-    for (unsigned ms = 0;
-         ms < MAX_WAIT_FOR_THREADS_MS && count_running_threads() > 1; ms++) {
+    uint64_t limit_us = stopwatch_other_threads_us() + BUSY_THREADS_US;
+    while (count_running_threads() > 1 &&
+           stopwatch_other_threads_us() < limit_us) {
         poll(NULL, 0, 1);
     }
 
@@ -100,11 +118,16 @@ static size_t count_passes(const struct instructions *instructions, size_t stop)
     return passes;
 }
 
-static bool wait_for_answer(const struct child *process, uint64_t deadline_us)
+/* A rerun enforces its own limit, unless it sleeps or blocks that signal. */
+static bool wait_for_answer(const struct checkpoint *checkpoint)
 {
+    const struct child *process = &checkpoint->process;
+    uint64_t limit_us = rerun_limit_us(checkpoint->memory) + BLOCKED_US;
+    struct stopwatch waiting = stopwatch_at(wall_clock_us());
     struct pollfd answer = {process->in, .events = POLLIN};
     char byte;
-    while (wall_clock_us() < deadline_us && !runner_is_interrupted()) {
+    while (!stopwatch_has_reached(&waiting, process->pid, limit_us) &&
+           waiting.asleep_us < BLOCKED_US && !runner_is_interrupted()) {
         if (poll(&answer, 1, CHILD_TURN_US / 1000) > 0) {
             return read(process->in, &byte, 1) == 1;
         }
@@ -113,14 +136,13 @@ static bool wait_for_answer(const struct child *process, uint64_t deadline_us)
 }
 
 enum rerun_result checkpoint_try(struct checkpoint *checkpoint,
-                                 const struct rerun *rerun,
-                                 uint64_t deadline_us)
+                                 const struct rerun *rerun)
 {
     struct rerun_memory *memory = checkpoint->memory;
     if (rerun->kind == RERUN_RECORD) {
         memory->instructions.count = 0;
     }
-    if (checkpoint->process.pid == 0) {
+    if (checkpoint->process.pid == 0 || checkpoint_is_exhausted(checkpoint)) {
         return RERUN_FAILED;
     }
 
@@ -128,11 +150,22 @@ enum rerun_result checkpoint_try(struct checkpoint *checkpoint,
     memory->passes = count_passes(&memory->instructions, rerun->stop);
     memory->result = RERUN_FAILED;
     child_write(&checkpoint->process, "t", 1, true);
-    if (!wait_for_answer(&checkpoint->process, deadline_us)) {
+    if (!wait_for_answer(checkpoint)) {
         checkpoint_free(checkpoint);
+        memory->work = MAX_WORK;
         return RERUN_FAILED;
     }
+
+    memory->work += TRAPS_PER_FORK + TRAPS_PER_PASS * memory->passes;
+    if (rerun->kind == RERUN_RECORD) {
+        memory->work += memory->instructions.count;
+    }
     return memory->result;
+}
+
+bool checkpoint_is_exhausted(const struct checkpoint *checkpoint)
+{
+    return checkpoint->memory->work >= MAX_WORK;
 }
 
 void checkpoint_free(struct checkpoint *checkpoint)

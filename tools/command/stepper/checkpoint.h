@@ -24,11 +24,13 @@ struct rerun_memory *checkpoint_share_memory(void);
 struct checkpoint checkpoint_take(uint64_t number, const struct node_step *step,
                                   struct rerun_memory *memory);
 
-/* Makes a rerun. If it has not ended by `deadline_us` of the wall clock, or at
- * an interruption, it fails, and so do all later ones. */
+/* Makes a rerun, which fails if the checkpoint is exhausted. */
 enum rerun_result checkpoint_try(struct checkpoint *checkpoint,
-                                 const struct rerun *rerun,
-                                 uint64_t deadline_us);
+                                 const struct rerun *rerun);
+
+/* Returns whether the checkpoints that share its memory have done all the work
+ * that a search may do, or a rerun was interrupted or has blocked for good. */
+bool checkpoint_is_exhausted(const struct checkpoint *checkpoint);
 
 /* Ends its processes. */
 void checkpoint_free(struct checkpoint *checkpoint);

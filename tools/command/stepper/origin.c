@@ -49,7 +49,7 @@ static enum rerun_result try_at(struct origin_search *search,
                                 struct rerun rerun, size_t stop)
 {
     rerun.stop = stop;
-    return checkpoint_try(search->recorded, &rerun, search->deadline_us);
+    return checkpoint_try(search->recorded, &rerun);
 }
 
 /* Returns whether a RERUN_RETURN sees the effect if it skips nothing. */
@@ -300,13 +300,11 @@ static void record(struct origin_search *search, struct checkpoint *checkpoint)
 }
 
 /* Returns whether the effect only waits for the disk before this step. */
-static bool is_pending(const struct origin_search *search,
-                       struct checkpoint *checkpoint,
+static bool is_pending(struct checkpoint *checkpoint,
                        const struct effect *effect)
 {
     const struct rerun rerun = {RERUN_OMIT, *effect, .finishes_writes = true};
-    return checkpoint_try(checkpoint, &rerun, search->deadline_us) ==
-           RERUN_PRESENT;
+    return checkpoint_try(checkpoint, &rerun) == RERUN_PRESENT;
 }
 
 /* --- what a statement relied on ------------------------------------------- */
@@ -395,7 +393,8 @@ static struct library_stack decision_of(const struct origin_search *search,
 static struct origin origin_at(const struct origin_search *search,
                                const struct statement *statement)
 {
-    if (statement == NULL) {
+    /* A bisection that was cut short may have ended beside the statement. */
+    if (statement == NULL || checkpoint_is_exhausted(search->recorded)) {
         return (struct origin){.step = 0};
     }
 
@@ -417,7 +416,7 @@ struct origin origin_of(struct origin_search *search,
 {
     struct checkpoint *at = &search->checkpoints[search->count - 1];
     record(search, at);
-    if (!is_pending(search, at, effect)) {
+    if (!is_pending(at, effect)) {
         return origin_at(search, find_cause(search, effect, false));
     }
 
@@ -426,7 +425,7 @@ struct origin origin_of(struct origin_search *search,
     struct effect delayed = *effect;
     delayed.shows &= ~(uint32_t)SIM_SHOWS_LAST;
     while (found == NULL && at > search->checkpoints) {
-        if (!is_pending(search, --at, &delayed)) {
+        if (!is_pending(--at, &delayed)) {
             record(search, at);
             return origin_at(search, find_cause(search, &delayed, true));
         }

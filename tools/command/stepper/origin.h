@@ -22,11 +22,10 @@ struct origin {
     struct library_stack decision;
 };
 
-/* Begin with the first three fields, and zero in the others. */
+/* Begin with the first two fields, and zero in the others. */
 struct origin_search {
     struct checkpoint *checkpoints; /* Of consecutive steps of one node. */
     size_t count;                   /* At least 1. */
-    uint64_t deadline_us;           /* Of the wall clock. */
 
     struct checkpoint *recorded; /* The step that `statements` are of. */
     struct statements statements;

@@ -129,8 +129,8 @@ static void end_wait(int number, siginfo_t *info, void *context)
 
 void processor_confine(uint64_t limit_us)
 {
-    static const int fatal[] = {SIGSEGV, SIGBUS,  SIGILL, SIGFPE,
-                                SIGABRT, SIGTRAP, SIGPROF};
+    static const int fatal[] = {SIGSEGV, SIGBUS,  SIGILL,
+                                SIGFPE,  SIGABRT, SIGTRAP};
     const stack_t stack = {.ss_sp = mmap(NULL, HANDLER_STACK_BYTES,
                                          PROT_READ | PROT_WRITE,
                                          MAP_PRIVATE | MAP_ANONYMOUS, -1, 0),
@@ -149,6 +149,7 @@ void processor_confine(uint64_t limit_us)
     for (size_t i = 0; i < sizeof fatal / sizeof *fatal; i++) {
         handle(fatal[i], give_up);
     }
+    signal(SIGPROF, SIG_DFL);
     handle(SIGALRM, end_wait);
     sigset_t none;
     sigemptyset(&none);

@@ -18,6 +18,9 @@
 /* In a virtual machine, so many take about four seconds to record. */
 #define MAX_INSTRUCTIONS 300000u
 
+/* Passing a breakpoint takes one trap before its instruction, and one after. */
+#define TRAPS_PER_PASS 2u
+
 #define PROCESSOR_REGISTERS 17u
 #define PROCESSOR_STACK_WORDS 16u
 
@@ -53,9 +56,10 @@ struct breakpoint {
     bool restores_stack; /* The jump also restores the top of the stack. */
 };
 
-/* From now on, the process exits silently if it crashes, if it waits for
- * another thread, or after `limit_us` of processor time. If it waits for a
- * mutex, that is unlocked, because its holder has been interrupted for good. */
+/* From now on, the process exits silently if it crashes or waits for another
+ * thread. SIGPROF kills it after `limit_us` of processor time. If it waits for
+ * a mutex, that is unlocked, because its holder has been interrupted for good.
+ */
 void processor_confine(uint64_t limit_us);
 
 /* From now on, records all instructions in the user's shared objects. Those of

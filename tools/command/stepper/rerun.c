@@ -3,9 +3,11 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-/* Limits on processor time. An interrupted library may loop. */
-#define RECORDING_LIMIT_US UINT64_C(10000000)
-#define RERUN_LIMIT_US UINT64_C(1000000)
+/* An interrupted library may loop for ever. Only that should reach the limit on
+ * processor time, so each part of it is many times what a rerun needs. */
+#define BASE_LIMIT_US UINT64_C(1000000)
+#define LIMIT_US_PER_TRAP 500u
+#define LIMIT_IN_STEPS 20u
 
 /* A node may answer each finished write with another one. */
 #define MAX_FINISHED_WRITES 64u
@@ -108,14 +110,22 @@ static void on_stop(void)
     finish();
 }
 
+uint64_t rerun_limit_us(const struct rerun_memory *memory)
+{
+    uint64_t traps = memory->rerun.kind == RERUN_RECORD
+                         ? MAX_INSTRUCTIONS
+                         : TRAPS_PER_PASS * memory->passes;
+    return BASE_LIMIT_US + traps * LIMIT_US_PER_TRAP +
+           LIMIT_IN_STEPS * memory->longest_step_us;
+}
+
 void rerun_perform(const struct node_step *step, struct rerun_memory *memory)
 {
     const struct rerun *rerun = &memory->rerun;
     const struct instruction *recorded = memory->instructions.items;
     running.step = *step;
     running.memory = memory;
-    processor_confine(rerun->kind == RERUN_RECORD ? RECORDING_LIMIT_US
-                                                  : RERUN_LIMIT_US);
+    processor_confine(rerun_limit_us(memory));
 
     if (rerun->kind == RERUN_OMIT) {
         on_stop();

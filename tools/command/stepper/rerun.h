@@ -56,8 +56,13 @@ struct rerun_memory {
     size_t passes; /* How often the address of `stop` is reached before. */
     enum rerun_result result;
     struct sim_output output; /* Where the effect was last seen. */
+    uint64_t longest_step_us; /* Processor time of the slowest suspect step. */
+    uint64_t work; /* Of all reruns so far, in traps of the processor. */
     struct instructions instructions;
 };
+
+/* Returns the processor time after which `memory->rerun` counts as endless. */
+uint64_t rerun_limit_us(const struct rerun_memory *memory);
 
 /* Runs `memory->rerun`, sets the result unless it fails, and exits. */
 _Noreturn void rerun_perform(const struct node_step *step,
