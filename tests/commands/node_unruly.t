@@ -201,6 +201,16 @@ Earlier releases saved no site.
   Saved in raftsim-failures/churn-1.json
   [3]
 
+## An endless loop has one stack, although nearly all its time goes to its callees (all)
+
+  $ [ "$(uname -m)" = x86_64 ] || exit 80
+  $ sed -i 's/return node->id > 0;/for (volatile int i = 0; i < 5000; i++) {} puts("up"); &/' u.c; build
+  $ for try in 1 2 3; do
+  >   RAFTSIM_STEP_SECONDS=1 UNRULY=spin with run s.json --json | members site function | xargs
+  > done | uniq
+  site:hang in spin function:spin function:misbehave function:step
+  [3]
+
 ## A single run waits for a slow step, unless it repeats a hang (all)
 
   $ sed -i 's/sleep(1000 \* node->id)/static int slept; if (!slept++) sleep(7)/' u.c; build; export UNRULY=sleep

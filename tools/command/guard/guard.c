@@ -21,6 +21,7 @@
 #include "sim/world/monitor.h"
 #include "tools/command/cli/command.h"
 #include "tools/command/cli/output.h"
+#include "tools/command/guard/loop.h"
 #include "tools/command/guard/prints.h"
 #include "tools/command/guard/stack.h"
 #include "tools/command/process/crash_record.h"
@@ -259,13 +260,30 @@ static bool is_in_node(const struct crash_record *record,
     return record->call.function != SIM_FUNCTION_NONE;
 }
 
+static void on_trap(int number, siginfo_t *info, void *context)
+{
+    struct crash_record *record = crash_record_own();
+    if (record->follows_loop && info->si_code == TRAP_TRACE) {
+        loop_take_instruction(record, context);
+    } else {
+        on_fatal_signal(number, info, context);
+    }
+}
+
+/* The adapter may have set a handler of its own. */
+static bool handles_traps(void)
+{
+    struct sigaction action;
+    return sigaction(SIGTRAP, NULL, &action) == 0 &&
+           action.sa_sigaction == on_trap;
+}
+
 static void on_watchdog(int number, siginfo_t *info, void *context)
 {
     struct crash_record *record = crash_record_own();
     struct crash_stack sample;
     (void)number;
     (void)info;
-    (void)context;
     if (!runs_adapter() || record->samples_left == 0 ||
         record->sampled_call != record->call.number) {
         return;
@@ -277,6 +295,9 @@ static void on_watchdog(int number, siginfo_t *info, void *context)
 
     if (record->stack.count == 0) {
         record->stack = sample;
+        if (record->samples_left > 1 && handles_traps()) {
+            loop_follow(record, context);
+        }
     }
     stack_intersect(&record->stack, &sample);
     if (record->samples_left == 1 && guard.last_words != NULL) {
@@ -308,8 +329,7 @@ static void listen(int number, void (*handler)(int, siginfo_t *, void *))
 /* Does nothing when a thread calls it again. */
 static void listen_to_all(void)
 {
-    static const int fatal[] = {SIGABRT, SIGSEGV, SIGBUS,
-                                SIGFPE,  SIGILL,  SIGTRAP};
+    static const int fatal[] = {SIGABRT, SIGSEGV, SIGBUS, SIGFPE, SIGILL};
     if (thread.signal_stack != NULL) {
         return;
     }
@@ -324,6 +344,7 @@ static void listen_to_all(void)
     for (size_t i = 0; i < sizeof fatal / sizeof *fatal; i++) {
         listen(fatal[i], on_fatal_signal);
     }
+    listen(SIGTRAP, on_trap);
     listen(WATCHDOG_SIGNAL, on_watchdog);
     on_exit(on_process_exit, NULL);
 }

@@ -1,5 +1,6 @@
 command_sources += files(
   'guard.c',
+  'loop.c',
   'prints.c',
   'sanitizer.c',
   'stack.c',

@@ -61,6 +61,8 @@ struct crash_record {
      * call of this number, and counts down. It stops for ever at 0. */
     volatile uint64_t sampled_call;
     volatile uint32_t samples_left;
+    /* It is not 0 while the thread follows its loop after the first sample. */
+    volatile uint32_t follows_loop;
 
     struct crash_stack stack;
     char objects[CRASH_MAX_OBJECTS][CRASH_PATH_SIZE]; /* "" ends the list. */

@@ -16,13 +16,16 @@
 /* A step of an adapter takes microseconds. */
 #define USUAL_STEP_US UINT64_C(5000000)
 
-/* The frames that this many samples have in common lead to the endless loop,
- * and not into the functions that it calls. */
+/* The frames that this many samples have in common usually lead to the endless
+ * loop, also where guard/loop.h cannot follow a whole round of it. */
 #define SAMPLES 64u
 #define SAMPLE_GAP_NS 200000
 
 /* A thread that has not answered after this time blocks the signal. */
 #define ANSWER_US UINT64_C(500000)
+
+/* A thread that still follows its loop after this time gets no traps. */
+#define FOLLOWING_US UINT64_C(20000000)
 
 #define STEP_VARIABLE "RAFTSIM_STEP_SECONDS"
 
@@ -71,6 +74,15 @@ static bool ask_for_sample(const struct watchdog *watchdog)
     return record->samples_left < before;
 }
 
+static void wait_while_following(const struct watchdog *watchdog)
+{
+    struct stopwatch waiting = stopwatch_at(wall_clock_us());
+    while (watchdog->record->follows_loop && waiting.asleep_us < ANSWER_US &&
+           !stopwatch_has_reached(&waiting, watchdog->process, FOLLOWING_US)) {
+        nanosleep(&(struct timespec){.tv_nsec = SAMPLE_GAP_NS}, NULL);
+    }
+}
+
 /* Returns whether the thread stays in a node's code. It may also be busy in
  * raftsim's own, as with a long search for a linearization. */
 static bool take_stack(const struct watchdog *watchdog)
@@ -83,6 +95,9 @@ static bool take_stack(const struct watchdog *watchdog)
     record->sampled_call = watchdog->call;
     record->samples_left = sleeps ? 1 : SAMPLES;
     while (record->samples_left > 0 && ask_for_sample(watchdog)) {
+        if (record->samples_left == SAMPLES - 1) {
+            wait_while_following(watchdog);
+        }
     }
     return record->samples_left == 0 ||
            (record->call.function != SIM_FUNCTION_NONE &&
