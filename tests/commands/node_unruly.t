@@ -294,7 +294,31 @@ A build without the sanitizer is no fix.
   raftsim: ./u.so was built with ThreadSanitizer, which needs a whole program; build it with -fsanitize=address,undefined or without a sanitizer
   [2]
 
-## So does one from clang, and one whose library has the sanitizer (all)
+## Only a build with the same check of UBSan is searched for its failure (all)
+
+  $ build -fsanitize=undefined; UNRULY=integer with run s.json --failures f >/dev/null
+  [3]
+  $ verdict() { with replay f/s-1.json --search 1 | pick -o 'the check is off|A search'; }
+  $ for flags in '' -g0 -static-libubsan; do build -fsanitize=bounds,null $flags; verdict; done | uniq
+  the check is off
+  $ build -fsanitize=undefined -fno-sanitize=signed-integer-overflow; verdict
+  the check is off
+  $ for flags in '' -g0 -static-libubsan -fno-sanitize=null -fsanitize=address; do build -fsanitize=undefined $flags; verdict; done | uniq
+  A search
+  $ mv u.so libu.so; cc -shared -Wl,--no-as-needed,-rpath,"$PWD" -L. -lu -o u.so; verdict
+  A search
+
+## A runtime of UBSan that is linked statically ends the run too (all)
+
+  $ export UNRULY=integer
+  $ for flags in '' -Wl,--exclude-libs,ALL; do build -fsanitize=undefined -static-libubsan $flags; sites; done | uniq
+  "site":"runtime error: signed integer overflow: N + N cannot be represented in type 'int' in overflow_integer@u.c:N"
+  $ mv u.so libu.so; cc -shared -Wl,--no-as-needed,-rpath,"$PWD" -L. -lu -o u.so; with run s.json | place
+  In step 11, node 2 has undefined behaviour:
+  => node->random = (node->random + 1) * 2 + most;
+  [3]
+
+## A sanitizer also works with clang, and in a library of the adapter (all)
 
   $ export UNRULY=freed
   $ build -fsanitize=address; mv u.so libu.so

@@ -137,6 +137,11 @@ void crash_report_add_frames(struct diagnosis_memory *memory, const char *path,
     for (size_t i = 0; i < frames.count; i++) {
         const struct source_frame *frame = &frames.items[i];
         const char *function = frame->function;
+        /* The frames so far were of a runtime that is linked statically. */
+        if (begins_with(function, "__ubsan_handle_")) {
+            location->n_frames = 0;
+            continue;
+        }
         if (frame->has_source && symbols_is_of_system(frame->file)) {
             continue;
         }

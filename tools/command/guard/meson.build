@@ -4,4 +4,5 @@ command_sources += files(
   'prints.c',
   'sanitizer.c',
   'stack.c',
+  'ubsan.c',
 )

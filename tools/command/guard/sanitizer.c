@@ -12,7 +12,9 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/guard/ubsan.h"
 #include "tools/command/process/child.h"
 #include "tools/command/process/pool.h"
 
@@ -46,6 +48,10 @@ static const struct sanitizer {
 };
 
 #define N_SANITIZERS (sizeof sanitizers / sizeof *sanitizers)
+
+/* This runtime is within the adapter, and only needs its options. */
+static const struct sanitizer static_ubsan = {.name = "-static-libubsan",
+                                              .is_supported = true};
 
 static char **arguments;
 static char *prepared; /* The path of the latest adapter, or NULL. */
@@ -164,6 +170,51 @@ static char *output_of(const char *const *argv)
     return output.bytes;
 }
 
+/* Returns the output of `ldd -r`, to be freed; "" if that is of no interest. */
+static char *needs_of(const char *path)
+{
+    return has_name(path, may_lead_to_sanitizer)
+               ? output_of((const char *[]){"ldd", "-r", "--", path, NULL})
+               : sim_strdup("");
+}
+
+static bool is_any_name(const char *name)
+{
+    return name[0] != '\0';
+}
+
+/* Returns the paths of a shared object and of the libraries in `needs`. */
+static struct strvec files_of(const char *path, const char *needs)
+{
+    struct strvec files = {0};
+    if (has_name(path, is_any_name)) {
+        strvec_add(&files, "%s", path);
+    }
+
+    /* A line has "NAME => PATH (0x...)" or "PATH (0x...)", after a tab. */
+    for (const char *end = strstr(needs, " (0x"); end != NULL;
+         end = strstr(end + 1, " (0x")) {
+        const char *start = end;
+        while (start > needs && start[-1] != '\t' && start[-1] != '>') {
+            start--;
+        }
+        start += start < end && start[0] == ' ';
+        strvec_add(&files, "%.*s", (int)(end - start), start);
+    }
+    return files;
+}
+
+static bool has_static_ubsan(const char *path, const char *needs)
+{
+    struct strvec files = files_of(path, needs);
+    bool has = false;
+    for (size_t i = 0; i < files.count && !has; i++) {
+        has = ubsan_has_runtime(files.items[i]);
+    }
+    strvec_free(&files);
+    return has;
+}
+
 /* `needs` is the output of `ldd -r`. gcc links a shared object with the
  * runtime, while clang leaves the runtime's symbols undefined. */
 static const struct sanitizer *sanitizer_in(const char *needs)
@@ -212,6 +263,9 @@ static char *file_of_clang(const char *name)
 static char *find_runtime(const struct sanitizer *sanitizer, const char *needs)
 {
     struct utsname system;
+    if (sanitizer == &static_ubsan) {
+        return sim_strdup("");
+    }
     if (strstr(needs, sanitizer->of_gcc) != NULL) {
         return linked_runtime(needs, sanitizer->of_gcc);
     }
@@ -278,8 +332,9 @@ static void start_anew(const char *path, const struct sanitizer *sanitizer,
 static bool is_preloaded(const struct sanitizer *sanitizer)
 {
     const char *name = getenv(PRELOADED);
-    return name != NULL && (strcmp(name, sanitizer->name) == 0 ||
-                            strcmp(name, sanitizers[0].name) == 0);
+    return name != NULL &&
+           (sanitizer == &static_ubsan || strcmp(name, sanitizer->name) == 0 ||
+            strcmp(name, sanitizers[0].name) == 0);
 }
 
 bool sanitizer_prepare(const char *path)
@@ -292,13 +347,15 @@ bool sanitizer_prepare(const char *path)
 
     bool is_built_in = child_has_asan() && getenv("LD_PRELOAD") == NULL;
     if (arguments == NULL || is_built_in ||
-        getenv(POOL_WORKER_VARIABLE) != NULL ||
-        !has_name(path, may_lead_to_sanitizer)) {
+        getenv(POOL_WORKER_VARIABLE) != NULL) {
         return true;
     }
 
-    char *needs = output_of((const char *[]){"ldd", "-r", "--", path, NULL});
+    char *needs = needs_of(path);
     const struct sanitizer *sanitizer = sanitizer_in(needs);
+    if (sanitizer == NULL && has_static_ubsan(path, needs)) {
+        sanitizer = &static_ubsan;
+    }
     bool is_ready = sanitizer == NULL || is_preloaded(sanitizer);
     if (!is_ready && sanitizer->is_supported) {
         start_anew(path, sanitizer, needs);
@@ -314,17 +371,23 @@ bool sanitizer_prepare(const char *path)
     return is_ready;
 }
 
-static bool is_of_ubsan(const char *name)
+static bool has_ubsan_check(const char *path, const char *error)
 {
-    return strstr(name, "ubsan") != NULL;
+    char *needs = needs_of(path);
+    struct strvec files = files_of(path, needs);
+    bool has = false;
+    for (size_t i = 0; i < files.count && !has; i++) {
+        has = ubsan_has_check(files.items[i], error);
+    }
+    strvec_free(&files);
+    free(needs);
+    return has;
 }
 
 bool sanitizer_is_missing_for(const char *error)
 {
     if (begins_with(error, UBSAN_ERROR)) {
-        bool is_alone = getenv(PRELOADED) != NULL && !child_has_asan();
-        return !is_alone &&
-               (prepared == NULL || !has_name(prepared, is_of_ubsan));
+        return prepared == NULL || !has_ubsan_check(prepared, error);
     }
     return begins_with(error, ASAN_ERROR) && !child_has_asan();
 }

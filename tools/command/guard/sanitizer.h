@@ -19,7 +19,8 @@ void sanitizer_keep_arguments(char **argv);
  * or prints why it cannot and returns false. */
 bool sanitizer_prepare(const char *path);
 
-/* Returns whether the error is that of a sanitizer which is not loaded. */
+/* Returns whether the error is from a sanitizer, or from a check of UBSan,
+ * that the latest adapter is not known to have. */
 bool sanitizer_is_missing_for(const char *error);
 
 /* Takes the runtime out of the environment, for other programs than raftsim. */
