@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/table.h"
 #include "sim/base/text.h"
 #include "tools/symbols/symbols.h"
 
@@ -116,6 +117,26 @@ Dwfl_Module *libdw_module(const char *path)
     return file->module;
 }
 
+/* Returns the real path, or else a copy, to be freed. Thousands of instructions
+ * share a few sources, and each part of a path costs a system call. */
+static char *resolve(const char *path)
+{
+    static struct sim_table cache;
+    const uint8_t *key = (const uint8_t *)path;
+    uint32_t key_size = (uint32_t)strlen(path) + 1;
+    const uint8_t *known = NULL;
+    uint32_t size = 0;
+    if (sim_table_get(&cache, key, key_size, &known, &size)) {
+        return sim_strdup((const char *)known);
+    }
+
+    char *real = realpath(path, NULL);
+    real = real != NULL ? real : sim_strdup(path);
+    sim_table_put(&cache, key, key_size, (uint8_t *)real,
+                  (uint32_t)strlen(real) + 1);
+    return real;
+}
+
 char *libdw_source_path(Dwarf_Die *unit, const char *name)
 {
     Dwarf_Attribute attribute;
@@ -124,10 +145,7 @@ char *libdw_source_path(Dwarf_Die *unit, const char *name)
     char *path = name[0] != '/' && folder != NULL
                      ? sim_format("%s/%s", folder, name)
                      : sim_strdup(name);
-    char *real = realpath(path, NULL);
-    if (real == NULL) {
-        return path;
-    }
+    char *real = resolve(path);
     free(path);
     return real;
 }
