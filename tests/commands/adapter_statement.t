@@ -275,6 +275,32 @@ The first rerun stops itself and the process that searches, and both go on 25 se
   $ build -g my_*.c && guilty | pick '^line: raft'
   line: raft->voted_for = candidate;
 
+## A library with threads is searched again if the forks of one repeat fail (all)
+
+  $ raftsim init --with-bug >/dev/null
+  $ cat >my_thread.c <<'END'
+  > #include <pthread.h>
+  > #include <stdio.h>
+  > #include <sys/stat.h>
+  > #include <unistd.h>
+  > static int creator, n_made;
+  > static void *idle(void *unused) { for (;;) pause(); }
+  > __attribute__((constructor)) static void start(void) { pthread_t id; pthread_create(&id, 0, idle, 0); }
+  > void made(void) { creator = getpid(); n_made++; }
+  > void received(void)
+  > {
+  >     char repeat[20];
+  >     sprintf(repeat, "%d", n_made);
+  >     if (getpid() == creator) return;
+  >     if (mkdir("first", 0700) == 0) mkdir(repeat, 0700);
+  >     if (access(repeat, F_OK) == 0) _exit(1);
+  > }
+  > END
+  $ plant my_raft.c 's/^    return raft;/void made(void); made(); &/
+  >   s/^    switch ((enum raft_type)/void received(void); received(); &/'
+  $ build -g my_*.c && guilty | pick '^line: raft'
+  line: raft->voted_for = candidate;
+
 ## A library in Go (all)
 
   $ [ -z "$(left_out etcd)" ] || exit 80

@@ -67,6 +67,15 @@ static int serve(struct child_work *self)
     return EXIT_SUCCESS;
 }
 
+bool checkpoint_lacks_threads(void)
+{
+    glob_t paths = {0};
+    glob("/proc/self/task/*", 0, NULL, &paths);
+    size_t count = paths.gl_pathc;
+    globfree(&paths);
+    return count > 1;
+}
+
 static size_t count_running_threads(void)
 {
     glob_t paths = {0};

@@ -19,6 +19,9 @@ struct checkpoint {
  * enough. child_unshare() frees it. */
 struct rerun_memory *checkpoint_share_memory(void);
 
+/* Returns whether this process has other threads, which no fork has. */
+bool checkpoint_lacks_threads(void);
+
 /* Returns a checkpoint of this moment. If there can be no fork, all reruns
  * fail. */
 struct checkpoint checkpoint_take(uint64_t number, const struct node_step *step,
