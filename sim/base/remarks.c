@@ -25,6 +25,8 @@ static const struct {
     [SIM_REMARK_OTHER_NODE] = {"other_node", SIM_REMARK_NEVER_FAILS},
     [SIM_REMARK_SURVIVED] = {"continued", SIM_REMARK_NEVER_FAILS},
     [SIM_REMARK_LATE_CAMPAIGN] = {"late_campaign", SIM_REMARK_NEVER_FAILS},
+    [SIM_REMARK_UNCONFIRMED] = {"unconfirmed", SIM_REMARK_NEVER_FAILS},
+    [SIM_REMARK_MISSED] = {"missed", SIM_REMARK_FAILS},
 };
 
 const char *sim_remark_name(enum sim_remark_kind kind)

@@ -42,6 +42,10 @@ enum sim_remark_kind {
     SIM_REMARK_SURVIVED,   /* a failed check of /continue_after; `pointer`
                               holds the check's name */
     SIM_REMARK_LATE_CAMPAIGN, /* a majority that began no term in time */
+    SIM_REMARK_UNCONFIRMED,   /* a shrunk scenario that may have missed the
+                                 situation of its failure */
+    /* This has SIM_REMARK_FAILS: */
+    SIM_REMARK_MISSED, /* a shrunk scenario that has missed that situation */
     SIM_REMARK_KIND_COUNT
 };
 

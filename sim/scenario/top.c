@@ -35,6 +35,20 @@ static void read_shrunk_with(struct scenario_reader *reader,
     *(char **)out = scenario__copy(reader, text);
 }
 
+static void read_rule(struct scenario_reader *reader,
+                      const struct sim_json_value *value,
+                      const struct sim_key *key, void *out)
+{
+    const char *text = sim_json_string(value);
+    (void)key;
+    if (text == NULL || *text == '\0') {
+        sim_json_unfit(&reader->json, value, "a rule",
+                       "write its name, such as \"one_vote\"");
+        return;
+    }
+    *(char **)out = scenario__copy(reader, text);
+}
+
 static bool parse_seed(struct scenario_reader *reader,
                        const struct sim_json_value *value,
                        const struct sim_key *key, uint64_t *number)
@@ -174,6 +188,7 @@ static const struct sim_key_type description = {SIM_FORM_TEXT,
                                                 .read = read_description};
 static const struct sim_key_type shrunk_with = {SIM_FORM_TEXT,
                                                 .read = read_shrunk_with};
+static const struct sim_key_type rule = {SIM_FORM_TEXT, .read = read_rule};
 static const struct sim_key_type seed = {SIM_FORM_SEED, .parse = parse_seed};
 static const struct sim_key_type nodes = {
     SIM_FORM_COUNT, .parse = scenario__parse_count, .check = find_max_nodes};
@@ -182,6 +197,22 @@ static const struct sim_key_type duration = {SIM_FORM_DURATION,
                                              .check = unlimit_invalid_duration};
 
 #define AT(field) SIM_FIELD(struct sim_scenario, field)
+
+static const struct sim_key timing_keys[] = {
+    {"steps", &scenario__count, AT(timing.steps),
+     .text =
+         "The number of steps that a run has to share with the failing one."},
+    {"hash", &seed, AT(timing.hash),
+     .text = "A hash of the time, the node and the kind of input of each of "
+             "those steps."},
+    {"rule", &rule, AT(timing.rule), .min = 1,
+     .text = "The rule that the last of those steps broke. Without it, they "
+             "are only the beginning of the way to the failure."},
+    {0},
+};
+
+static const struct sim_key_type timing = {SIM_FORM_OBJECT,
+                                           .keys = timing_keys};
 
 static const struct sim_key top_keys[] = {
     {"$schema", &scenario__ignored,
@@ -194,6 +225,10 @@ static const struct sim_key top_keys[] = {
      .text = "The `--node` that `raftsim shrink` made this file with. It is "
              "never run. If the built-in library runs the file, raftsim says "
              "so and prints the command with that `--node`."},
+    {"needs_timing", &timing, .given = AT(needs_timing), .default_text = "",
+     .text =
+         "Written by `raftsim shrink` if the failure [depends on the "
+         "nodes' random numbers](#needs_timing). It does not change a run."},
     {"continue_after", &survivable_checks, AT(continue_after),
      .text = "The run goes on after it has failed one of these "
              "[checks](checks.md#going-on-after-a-breach), so that a known "

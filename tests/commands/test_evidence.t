@@ -90,6 +90,7 @@ The node notes what has been printed when it is started for shrinking, whose fol
   Repeat
   Saved
   $ tail -n +$(($(wc -l <seen) + 1)) out
+  1 shrunk file may depend on the nodes' random numbers; keep the saved one.
   Next: raftsim explain raftsim-failures/shrunk/churn-3.json --node my_node.py
   FAILED: 1 cause in 3 runs; 15 topics not reached (--node my_node.py)
 

@@ -74,6 +74,7 @@ It stays that short with many findings and long names, and its last line keeps t
   
   Repeat: raftsim run test/churn --seed 1 --node ./logged-twice.so --portable
   Saved in raftsim-failures/churn-1.json
+  1 shrunk file may depend on the nodes' random numbers; keep the saved one.
   Next: raftsim explain raftsim-failures/shrunk/churn-1.json --node ./logged-twice.so
   FAILED: 1 cause in 1 run; 14 topics not reached (--node ./logged-twice.so)
   $ eval "$(sed -n 's/^Next: //p' out)" >/dev/null

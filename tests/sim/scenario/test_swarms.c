@@ -29,6 +29,7 @@ static const struct exemption {
     const char *path, *reason;
 } exemptions[] = {
     {"shrunk_with", "It tells where a file is from."},
+    {"needs_timing", "It describes the run of a shrunk file."},
     {"compose", "The command replaces such a file by a scenario."},
     {"continue_after", "It is for a Raft with a known defect."},
     {"machine_version", "It is for the files of older versions."},

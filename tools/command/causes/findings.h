@@ -45,6 +45,7 @@ extern const struct test_label {
 struct test_shrinking {
     uint64_t steps_before, steps; /* Before and after; 0 without a result. */
     bool is_out_of_time; /* Whether a limit or an interrupt cut it short. */
+    bool needs_timing;   /* Whether the nodes' random numbers may matter. */
 };
 
 /* An example is the run that stands for a finding: the shortest one of the

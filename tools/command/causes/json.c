@@ -39,6 +39,7 @@ const struct field test_shrinking_fields[] = {
     {"steps_before", FIELD_NUMBER, SHRINKING_AT(steps_before)},
     {"steps", FIELD_NUMBER, SHRINKING_AT(steps)},
     {"out_of_time", FIELD_FLAG, SHRINKING_AT(is_out_of_time)},
+    {"needs_timing", FIELD_FLAG, SHRINKING_AT(needs_timing), FIELD_IF_SET},
     {0},
 };
 

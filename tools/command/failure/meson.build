@@ -9,6 +9,7 @@ command_sources += files(
   'inevitability.c',
   'isolation.c',
   'post_mortem.c',
+  'regression.c',
   'replay.c',
   'replay_state.c',
   'replay_text.c',

@@ -140,6 +140,7 @@ static bool next_pointer(const struct remark_counts *counts, uint64_t runs,
         const struct remark_count *item = &counts->items[*at];
         switch (sim_remark_weight(item->kind)) {
         case SIM_REMARK_FAILS:
+            verdict->item = verdict->fails ? verdict->item : item;
             verdict->fails = true;
             verdict->seeds += item->seeds;
             break;
@@ -234,7 +235,7 @@ uint64_t remark_counts_allowed(const struct remark_counts *counts)
     return runs;
 }
 
-void remark_counts_print_allowed(const struct remark_counts *counts,
+void remark_counts_print_caveats(const struct remark_counts *counts,
                                  const char *path, FILE *out)
 {
     for (size_t i = 0; i < counts->count; i++) {
@@ -245,6 +246,9 @@ void remark_counts_print_allowed(const struct remark_counts *counts,
                     "\n",
                     path, item->pointer, sim_count(item->seeds, "run").text,
                     item->first);
+        } else if (item->kind == SIM_REMARK_UNCONFIRMED) {
+            fprintf(out, "%s, in %s: %s\n", path,
+                    sim_count(item->seeds, "run").text, item->text);
         }
     }
 }

@@ -60,8 +60,9 @@ void remark_counts_print_briefly(const struct remark_counts *counts,
  * remark SIM_REMARK_ALLOWED, whose `pointer` names the check that failed. */
 uint64_t remark_counts_allowed(const struct remark_counts *counts);
 
-/* Prints a line for each check that was waived in the scenario at `path`. */
-void remark_counts_print_allowed(const struct remark_counts *counts,
+/* Prints a line for each check that was waived in the scenario at `path`, and
+ * one if that is a shrunk scenario whose passes are unconfirmed. */
+void remark_counts_print_caveats(const struct remark_counts *counts,
                                  const char *path, FILE *out);
 
 void remark_counts_clear(struct remark_counts *counts);

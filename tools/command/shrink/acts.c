@@ -320,3 +320,43 @@ struct cJSON *script_steps_of(const struct cJSON *from,
     }
     return steps;
 }
+
+/* Returns a copy of the act's step. One that only waits for the step above gets
+ * its time, if a campaign now stands between them. */
+static cJSON *copy_step(const cJSON *from, const cJSON *act,
+                        bool follows_campaign)
+{
+    cJSON *step = cJSON_Duplicate(
+        cJSON_GetArrayItem(get(from, "faults"), (int)number_of(act, "place")),
+        1);
+    if (follows_campaign && get(step, "after") != NULL &&
+        get(step, "when") == NULL) {
+        drop(step, "after");
+        put_time(step, "at", number_of(act, "time_us"));
+    }
+    return step;
+}
+
+struct cJSON *script_steps_with_campaigns(const struct cJSON *from,
+                                          const struct cJSON *acts)
+{
+    cJSON *steps = cJSON_CreateArray();
+    bool follows_campaign = false;
+    bool has_faults = false;
+    JSON_FOR_EACH (act, acts) {
+        if (get(act, "list") != NULL) {
+            cJSON_AddItemToArray(steps, copy_step(from, act, follows_campaign));
+            follows_campaign = false;
+            has_faults = true;
+        } else if (get(act, "campaign") != NULL &&
+                   !was_expired(from, act->prev, act)) {
+            if (has_faults && number_of(act, "time_us") > duration_of(from)) {
+                cJSON_AddItemToArray(steps, new_healing(duration_of(from)));
+                has_faults = false;
+            }
+            cJSON_AddItemToArray(steps, step_of_campaign(act));
+            follows_campaign = true;
+        }
+    }
+    return steps;
+}

@@ -261,6 +261,8 @@ static char *new_description(const struct shrink *shrink, const char *file,
         sim_text_add(&out,
                      " %s randomness is left; seed %" PRIu64 " reproduces it.",
                      lists_steps ? "Some" : "some", result->run.seed);
+    } else if (shrink->needs_timing) {
+        sim_text_put(&out, " It may depend on the nodes' random numbers.");
     }
     sim_text_add(&out, " The %s after %s: %s",
                  result->run.stalls ? "stall begins" : "failure,",
@@ -272,11 +274,10 @@ static char *new_description(const struct shrink *shrink, const char *file,
 }
 
 static const char *const key_order[] = {
-    "description", "shrunk_with", "machine_version",
-    "seed",        "nodes",       "members",
-    "duration",    "raft",        "snapshots",
-    "network",     "disk",        "host",
-    "clocks",      "workload",    "initial",
+    "description", "shrunk_with", "machine_version", "needs_timing",
+    "seed",        "nodes",       "members",         "duration",
+    "raft",        "snapshots",   "network",         "disk",
+    "host",        "clocks",      "workload",        "initial",
     "faults",      "nemeses",     "expect"};
 
 static void sort_keys(cJSON *scenario)
@@ -357,6 +358,10 @@ void shrink_describe(struct shrink *shrink, const char *file,
         drop(result->scenario, "faults");
     }
     drop_placeholders(result->scenario);
+    if (shrink->needs_timing) {
+        put(result->scenario, "needs_timing",
+            oracle_timing(&shrink->oracle, result->scenario, &result->run));
+    }
     sort_keys(result->scenario);
     free(text);
 }

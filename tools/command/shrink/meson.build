@@ -3,6 +3,7 @@ command_sources += files(
   'describe.c',
   'edits.c',
   'expectations.c',
+  'independence.c',
   'nodes.c',
   'oracle.c',
   'passes.c',

@@ -17,6 +17,8 @@
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/failure/post_mortem.h"
+#include "tools/command/failure/regression.h"
+#include "tools/command/failure/root_cause.h"
 #include "tools/command/process/child.h"
 #include "tools/command/process/crash_record.h"
 #include "tools/command/process/task_pool.h"
@@ -52,6 +54,9 @@
 
 /* The acts of the event that ends a process fit into this size. */
 #define LAST_ACTS_SIZE 65536u
+
+/* The last run of the result may end this long after the deadline. */
+#define TIMING_GRACE_US UINT64_C(1000000)
 
 uint64_t run_weight(uint64_t steps, uint64_t actions)
 {
@@ -408,6 +413,31 @@ static void run_recorded(struct worker_task *self, const char *text,
     sim_scenario_free(scenario);
 }
 
+/* Replies with the regression_timing() of a `struct recorded`. */
+static void run_for_timing(struct worker_task *self, const char *text,
+                           FILE *reply)
+{
+    const struct recorded *recorded = (struct recorded *)self;
+    struct sim_scenario *scenario = parse(text, &recorded->candidate);
+    struct sim_options options = recorded->options;
+    options.recording = sim_recording_new();
+    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
+    sim_simulation_advance(simulation, recorded->events);
+
+    struct root_cause root_cause =
+        options.explain ? root_cause_find(simulation) : (struct root_cause){0};
+    cJSON *timing = regression_timing(options.recording, &root_cause);
+    char *printed = json_print(timing);
+    fprintf(reply, "%s\n", printed);
+    fflush(reply);
+
+    free(printed);
+    cJSON_Delete(timing);
+    sim_simulation_free(simulation);
+    sim_recording_free(options.recording);
+    sim_scenario_free(scenario);
+}
+
 /* --- in the process that waits -------------------------------------------- */
 
 /* Workers are kept, and with them the processes of programs. A library may
@@ -625,4 +655,32 @@ cJSON *oracle_record(struct oracle *oracle, const struct candidate *candidate,
     free(recorded);
     free(text);
     return log;
+}
+
+cJSON *oracle_timing(struct oracle *oracle, const cJSON *scenario,
+                     const struct failing_run *run)
+{
+    char *text = json_print(scenario);
+    struct recorded *recorded = sim_calloc(1, sizeof *recorded);
+    bool dies = oracle->wanted.type == FAILURE_DIED;
+    *recorded = (struct recorded){
+        .base = {.run = run_for_timing, .size = sizeof *recorded, .text = text},
+        .candidate.seed = run->seed,
+        .options = options_of(oracle, run->seed, SIM_UNLIMITED),
+        .events = dies ? run->events : UINT64_MAX};
+    recorded->options.explain =
+        !dies && run->total_steps <= RUNNER_MAX_RECORDED_STEPS;
+
+    uint64_t deadline_us = oracle->deadline_us;
+    oracle->deadline_us += sim_min(TIMING_GRACE_US, UINT64_MAX - deadline_us);
+    task_pool_add(task_pool_of(oracle), &recorded->base);
+    wait_for(oracle, &recorded->base);
+    task_pool_drop(oracle->pool);
+    oracle->deadline_us = deadline_us;
+
+    cJSON *timing = cJSON_Parse(recorded->base.reply);
+    free(recorded->base.reply);
+    free(recorded);
+    free(text);
+    return timing != NULL ? timing : cJSON_CreateObject();
 }

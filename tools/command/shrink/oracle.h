@@ -93,6 +93,11 @@ struct cJSON *oracle_record(struct oracle *oracle,
                             struct sim_recording *recording,
                             struct failing_run *run);
 
+/* Repeats `run`, and returns the scenario's "needs_timing", to be freed. That
+ * may take a second beyond the deadline; after that, the object is empty. */
+struct cJSON *oracle_timing(struct oracle *oracle, const struct cJSON *scenario,
+                            const struct failing_run *run);
+
 /* Runs any child process until it ends, or stops it at `deadline_us`. */
 void oracle_run_child(const struct oracle *oracle, struct child *child,
                       const struct child_options *options);

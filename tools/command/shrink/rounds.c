@@ -65,6 +65,7 @@ static void finish_round(struct shrink *shrink)
     shrink_begin_stage(shrink, "rounding times");
     shrink_polish(shrink);
     shrink_offer(shrink, shrink_confirm_any_seed(shrink));
+    shrink_seek_independence(shrink);
 }
 
 static bool should_stop(const struct shrink *shrink,
@@ -160,6 +161,7 @@ void shrink_init(struct shrink *shrink, const char *expanded, uint64_t seed,
     shrink->best = (struct repro){cJSON_Parse(expanded), .run.seed = seed};
     shrink->oracle.wanted = *failure;
     shrink_expectations(shrink->best.scenario, &shrink->oracle.wanted);
+    drop(shrink->best.scenario, "needs_timing");
     shrink_resolve(shrink->best.scenario);
 }
 
@@ -184,6 +186,7 @@ bool shrink_run(struct shrink *shrink, struct sim_recording *recording,
     }
     shrink_begin_results(shrink);
     run_rounds(shrink);
+    shrink_prefer_independent(shrink);
     shrink_finish_results(shrink);
     return true;
 }
@@ -194,4 +197,6 @@ void shrink_free(struct shrink *shrink)
     cJSON_Delete(shrink->best.scenario);
     cJSON_Delete(shrink->verified.scenario);
     cJSON_Delete(shrink->result.scenario);
+    cJSON_Delete(shrink->independent.scenario);
+    cJSON_Delete(shrink->examined.scenario);
 }

@@ -2,10 +2,16 @@
 
 #include <cjson/cJSON.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/node.h"
 #include "tools/command/shrink/times.h"
 #include "tools/command/shrink/tree.h"
+
+#define SECOND_US UINT64_C(1000000)
+
+/* A correct Raft gets this many of its longest election timeouts to recover. */
+#define TIMEOUTS_FOR_PROGRESS 15u
 
 /* --- messages ------------------------------------------------------------- */
 
@@ -78,10 +84,7 @@ static void expire_timers(cJSON *script, uint64_t end_us)
     drop_setting(script, "expect", "despite_faults");
     drop_setting(script, "expect", "settles");
     if (end_us > duration_us) {
-        cJSON *step = cJSON_CreateObject();
-        put_time(step, "at", duration_us);
-        cJSON_AddStringToObject(step, "heal", "all");
-        cJSON_AddItemToArray(get(script, "faults"), step);
+        cJSON_AddItemToArray(get(script, "faults"), new_healing(duration_us));
         put_time(script, "duration", (end_us / 100000 + 1) * 100000);
     }
 }
@@ -147,6 +150,44 @@ struct cJSON *script_of(const struct cJSON *from, const struct cJSON *log,
     }
     script_sort(script);
     shrink_end_at(script, duration_of(script));
+    return script;
+}
+
+/* Puts the election timeouts beyond `end_us`. They stay finite, because a fixed
+ * Raft may need another election to make progress. */
+static void postpone_timeouts(cJSON *script, uint64_t end_us)
+{
+    uint64_t min_us = (end_us / SECOND_US + 1) * SECOND_US;
+    uint64_t wait_us = 2 * min_us * TIMEOUTS_FOR_PROGRESS;
+    put_election_timeout(script, min_us, 2 * min_us);
+
+    cJSON *expect = section_of(script, "expect");
+    const char *wait = cJSON_GetStringValue(get(expect, "progress_within"));
+    if ((wait == NULL || strcmp(wait, "never") != 0) &&
+        time_of(expect, "progress_within") < wait_us) {
+        put_time(expect, "progress_within", wait_us);
+    }
+}
+
+struct cJSON *script_with_elections(const struct cJSON *from,
+                                    const struct cJSON *log, uint64_t end_us)
+{
+    cJSON *script = cJSON_Duplicate(from, 1);
+    put(script, "faults", script_steps_with_campaigns(from, get(log, "acts")));
+    postpone_timeouts(script, end_us);
+
+    bool may_be_skipped = false;
+    for (cJSON *step = get(script, "faults")->child; step != NULL;
+         step = step->next) {
+        if (may_be_skipped) {
+            put(step, "optional", cJSON_CreateTrue());
+        }
+        may_be_skipped |=
+            get(step, "when") != NULL && cJSON_IsTrue(get(step, "optional"));
+        if (time_of(step, "at") >= duration_of(script)) {
+            put_time(script, "duration", time_of(step, "at") + 1);
+        }
+    }
     return script;
 }
 

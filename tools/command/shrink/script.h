@@ -43,6 +43,17 @@ struct cJSON *script_steps_of(const struct cJSON *from,
                               const struct cJSON *acts,
                               const struct script_manner *manner);
 
+/* Returns a copy of the script `from`, whose timers expire only when it says
+ * so, up to `end_us`. Unlike script_of(), it keeps the steps that wait for
+ * events, and the writes of the check for progress. */
+struct cJSON *script_with_elections(const struct cJSON *from,
+                                    const struct cJSON *log, uint64_t end_us);
+
+/* Returns the steps of the script `from` that took effect, with a step for each
+ * campaign among `acts`. To be freed. */
+struct cJSON *script_steps_with_campaigns(const struct cJSON *from,
+                                          const struct cJSON *acts);
+
 /* Its steps are put in the order of their times; those of one time stay as they
  * are. */
 void script_sort(struct cJSON *scenario);

@@ -17,6 +17,9 @@
  * and still improves. Effort is counted in steps, so the result does not depend
  * on speed.
  *
+ * A result that does not depend on the nodes' random numbers is preferred
+ * (independence.c). Any other one says so in its file.
+ *
  * With a control, a change stays only if the control passes it, so that the
  * result is a regression test.
  *
@@ -70,6 +73,10 @@ struct shrink {
     struct repro best;           /* The working copy, which passes change. */
     struct repro result;         /* The smallest reproducer of all rounds. */
     bool is_smaller;             /* Whether `result` improves on the input. */
+
+    struct repro independent; /* The smallest independent one, or all zero. */
+    struct repro examined;    /* The last result tried for independence. */
+    bool needs_timing;        /* Whether `result` is not known to have it. */
 
     /* A stall (a failure to make progress) is costly to wait for. So changes
      * are tried with a short wait, and `best` is verified now and then: it has
@@ -242,10 +249,18 @@ void shrink_expectations(struct cJSON *scenario, struct failure *failure);
 
 /* --- write.c -------------------------------------------------------------- */
 
+/* Returns whether the script may force election timeouts. That could break a
+ * lease, and nodes that wait for the script make no progress by themselves. */
+bool shrink_may_expire(const struct shrink *shrink);
+
 /* Turns the best's run into a script of this form. `recording`, or NULL, is
  * followed in place of the seed. Returns false if no such script fails. */
 bool shrink_write_script(struct shrink *shrink, enum shrink_form form,
                          struct sim_recording *recording);
+
+/* Turns the best's run into a script that expires the timers itself, and has no
+ * "random_seed". If it returns false, `best` may no longer fail. */
+bool shrink_write_unpinned(struct shrink *shrink);
 
 /* Records a run of `best`, a script, and tries the script of that run in the
  * form SHRINK_ANY_SEED. Returns whether that became the best. */
@@ -259,12 +274,21 @@ bool shrink_write_elections(struct shrink *shrink);
  * need be after fixing what the nodes draw and what a crash leaves on disk. */
 bool shrink_confirm_any_seed(struct shrink *shrink);
 
+/* --- independence.c ------------------------------------------------------- */
+
+/* Looks for a form of the result that does not depend on the nodes' random
+ * numbers, and keeps it in `independent`. `best` has to be set anew. */
+void shrink_seek_independence(struct shrink *shrink);
+
+/* Makes that the result unless it is much larger, and sets `needs_timing`. */
+void shrink_prefer_independent(struct shrink *shrink);
+
 /* --- describe.c ----------------------------------------------------------- */
 
 /* Gives the result its description (what happens in it, and what goes wrong)
- * and the seed that it needs, and sorts its keys for reading. `file` and `seed`
- * are where the failure came from, and `node` is the value of --node that it
- * was shrunk with. */
+ * and the seed and timing that it needs, and sorts its keys for reading. `file`
+ * and `seed` are where the failure came from, and `node` is the value of --node
+ * that it was shrunk with. */
 void shrink_describe(struct shrink *shrink, const char *file,
                      unsigned long long seed, const char *node);
 

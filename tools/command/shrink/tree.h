@@ -47,6 +47,15 @@ static inline cJSON *section_of(cJSON *scenario, const char *key)
     return there != NULL ? there : cJSON_AddObjectToObject(scenario, key);
 }
 
+static inline void put_election_timeout(cJSON *scenario, uint64_t min_us,
+                                        uint64_t max_us)
+{
+    cJSON *range = cJSON_CreateArray();
+    cJSON_AddItemToArray(range, cJSON_CreateString(sim_duration(min_us).text));
+    cJSON_AddItemToArray(range, cJSON_CreateString(sim_duration(max_us).text));
+    put(section_of(scenario, "raft"), "election_timeout", range);
+}
+
 /* Removes a setting, and its section if that has no other key. */
 static inline void drop_setting(cJSON *scenario, const char *section,
                                 const char *key)
@@ -70,6 +79,15 @@ static inline bool has_clients(const cJSON *scenario)
 {
     const cJSON *clients = get(get(scenario, "workload"), "clients");
     return clients == NULL || clients->valueint > 0;
+}
+
+/* Returns a step that ends all faults, as the end of the duration does. */
+static inline cJSON *new_healing(uint64_t at_us)
+{
+    cJSON *step = cJSON_CreateObject();
+    put_time(step, "at", at_us);
+    cJSON_AddStringToObject(step, "heal", "all");
+    return step;
 }
 
 /* Returns a nemesis (a random, recurring fault) that never strikes. It replaces

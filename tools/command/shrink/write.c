@@ -30,9 +30,7 @@ static const struct script_manner any_seed_manners[] = {
     {.elections = SCRIPT_SEEDED, .rules = true},
 };
 
-/* Returns whether the script may force election timeouts. That could break a
- * lease, and nodes that wait for the script make no progress by themselves. */
-static bool may_expire(const struct shrink *shrink)
+bool shrink_may_expire(const struct shrink *shrink)
 {
     const cJSON *raft = get(shrink->best.scenario, "raft");
     return !cJSON_IsTrue(get(raft, "lease_reads")) &&
@@ -94,11 +92,33 @@ bool shrink_write_script(struct shrink *shrink, enum shrink_form form,
     cJSON *log = record_log_of_best(shrink, recording);
     bool done = false;
     for (size_t i = 0; log != NULL && i < n && !done; i++) {
-        done = (manners[i].elections != SCRIPT_EXPIRES || may_expire(shrink)) &&
+        done = (manners[i].elections != SCRIPT_EXPIRES ||
+                shrink_may_expire(shrink)) &&
                try_manner(shrink, log, manners[i], form);
     }
     cJSON_Delete(log);
     return done && (recording != NULL || shrink_verify(shrink, true));
+}
+
+bool shrink_write_unpinned(struct shrink *shrink)
+{
+    size_t n = sizeof any_seed_manners / sizeof *any_seed_manners;
+    cJSON *log =
+        shrink_may_expire(shrink) ? record_log_of_best(shrink, NULL) : NULL;
+    bool done = false;
+    drop_setting(shrink->best.scenario, "raft", "random_seed");
+    shrink->best.form = SHRINK_SCRIPT;
+    for (size_t i = 0; log != NULL && i < n && !done; i++) {
+        done = any_seed_manners[i].elections == SCRIPT_EXPIRES &&
+               try_manner(shrink, log, any_seed_manners[i], SHRINK_ANY_SEED);
+    }
+    if (log != NULL && !done && repro_is_script(&shrink->best)) {
+        cJSON *script = script_with_elections(shrink->best.scenario, log,
+                                              shrink->best.run.end_us);
+        done = shrink_try_form(shrink, script, SHRINK_ANY_SEED, SHRINK_SIMPLER);
+    }
+    cJSON_Delete(log);
+    return done;
 }
 
 bool shrink_rewrite_script(struct shrink *shrink)
@@ -114,7 +134,8 @@ bool shrink_rewrite_script(struct shrink *shrink)
 
 bool shrink_write_elections(struct shrink *shrink)
 {
-    cJSON *log = may_expire(shrink) ? record_log_of_best(shrink, NULL) : NULL;
+    cJSON *log =
+        shrink_may_expire(shrink) ? record_log_of_best(shrink, NULL) : NULL;
     bool done = false;
     for (const struct script_manner *manner = any_seed_manners;
          log != NULL && manner->elections == SCRIPT_EXPIRES && !done;

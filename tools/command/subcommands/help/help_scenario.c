@@ -125,6 +125,7 @@ static const struct table {
     {"expect", "expect", KEYS_ALL, "EXPECT",
      "'raftsim help properties' lists the properties, and 'raftsim help rules' "
      "the rules."},
+    {"needs_timing", "needs_timing", KEYS_ALL, "NEEDS_TIMING", NULL},
 };
 
 #define N_TABLES (sizeof tables / sizeof *tables)

@@ -27,7 +27,8 @@ static const struct help_line description[] = {
      "What had no effect is listed as well: steps that changed nothing, "
      "nemeses that never struck, clients that reached no server, and "
      "expectations that were met before their time began. --strict makes a "
-     "failure of it."},
+     "failure of it. That also holds for a shrunk scenario that has missed the "
+     "situation of its failure, which even --quiet prints."},
     {NULL,
      "The same scenario and seed give the same run, event for event. An "
      "implementation that depends on anything else, such as an address, "

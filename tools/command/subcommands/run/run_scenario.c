@@ -19,6 +19,7 @@
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/failure.h"
+#include "tools/command/failure/regression.h"
 #include "tools/command/load/line_counters.h"
 #include "tools/command/program/cost.h"
 #include "tools/command/program/lines.h"
@@ -84,12 +85,25 @@ void run_print_origins(const struct run *run)
 
 /* --- the run -------------------------------------------------------------- */
 
+/* Even -q says that a regression test has passed without showing a fix. */
+static void print_doubt(const struct report *report)
+{
+    const struct sim_remark *doubt = regression_doubt(report->remarks);
+    if (doubt != NULL) {
+        printf("%s: %s\n", input_name(report->path), doubt->text);
+        fflush(stdout);
+    }
+}
+
 /* A `surplus` failure is one of too many equal ones; only JSON prints it. */
 static void print_report(struct run *run, const struct report *report,
                          bool surplus)
 {
     bool good = report_exit_code(report) == EXIT_AS_EXPECTED;
     bool is_quiet = run->request.quiet && !report->is_allowed;
+    if (good && is_quiet && !run->request.json && !run->many_seeds) {
+        print_doubt(report);
+    }
     if (!run->request.json &&
         (surplus || (good && (run->many_seeds || is_quiet)))) {
         return; /* The progress bar stays. */
@@ -380,6 +394,7 @@ static enum exit_code run_once(struct run *run, const char *path,
         sim_samples_clear(&samples);
         return EXIT_BAD_INPUT;
     }
+    regression_remark(scenario, &run->runner, &outcome.result, &remarks);
     report.is_allowed = waive_if_allowed(run, &report, &remarks);
     if (run->remarks != NULL && check_to_survive(run, &report) == 0) {
         remark_counts_add_run(run->remarks, &remarks, seed);

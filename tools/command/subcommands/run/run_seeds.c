@@ -228,7 +228,7 @@ static void print_total(const struct seed_loop *loop)
         &run->duplicates, run->request.max_alike,
         run->request.failures != NULL ? "listed or saved" : "listed", stdout);
     for (int i = 0; i < loop->n_files; i++) {
-        remark_counts_print_allowed(&loop->files[i].remarks,
+        remark_counts_print_caveats(&loop->files[i].remarks,
                                     input_name(loop->files[i].path), stdout);
     }
     run_print_origins(run);

@@ -91,7 +91,8 @@ static const struct option_row options[] = {
     {.name = "json",
      OPTION_FIELD(struct shrinker, json),
      .help = "With -o FILE, print one line of JSON that has \"smaller\", "
-             "\"steps_before\", \"steps\" and \"out_of_time\"."},
+             "\"steps_before\", \"steps\" and \"out_of_time\", and "
+             "\"needs_timing\" if the file has that key."},
     {0},
 };
 
@@ -390,6 +391,11 @@ static void print_result(const struct shrinker *command)
                 "%" PRIu64 "\n",
                 command->hit_limit ? why.text : "", result->run.seed);
     }
+    if (shrink->needs_timing) {
+        fputs("  may depend on the nodes' random numbers, so keep the saved "
+              "failure too\n",
+              stderr);
+    }
     print_control_result(command);
     fprintf(stderr, "  %" PRIu64 " changes tried in %" PRIu64 " runs, %s\n",
             shrink->n_tried, shrink->oracle.n_runs,
@@ -405,6 +411,9 @@ static void print_json_summary(const struct shrinker *command)
     sim_json_put_number(&json, "steps_before", shrink->original.steps);
     sim_json_put_number(&json, "steps", shrink->result.run.steps);
     sim_json_put_bool(&json, "out_of_time", command->hit_limit);
+    if (shrink->needs_timing) {
+        sim_json_put_bool(&json, "needs_timing", true);
+    }
     json_print_line(&json, stdout);
 }
 

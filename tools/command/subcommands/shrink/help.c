@@ -38,6 +38,11 @@ static const struct help_line description[] = {
      "of the output say so. Its description says what happens. Its 'expect' "
      "keeps the expectation that failed and 'progress_within', and also "
      "'keeps_promises' and 'despite_faults' if they are needed."},
+    {NULL, "The result is also tried with other random numbers in the nodes. "
+           "If it needs particular ones, its elections are scripted with "
+           "'expire_timer'. If that fails too, the output says so, and the "
+           "file gets the key 'needs_timing', by which 'raftsim run' notices a "
+           "run that misses the situation. Keep the saved failure too."},
     {NULL, "The result records the --node that failed, in 'shrunk_with'. That "
            "is only text: give --node again to run the result."},
     {NULL,

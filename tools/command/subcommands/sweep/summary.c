@@ -136,7 +136,7 @@ void sweep_print_summary(const struct sweep_report *report,
         print_scenario(report, i, summary->strict, out);
     }
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
-        remark_counts_print_allowed(&report->scenarios[i].remarks,
+        remark_counts_print_caveats(&report->scenarios[i].remarks,
                                     report->scenarios[i].path, out);
     }
     for (uint32_t i = 0; i < report->n_scenarios; i++) {

@@ -136,6 +136,10 @@ static void print_files(const struct test_verdict *verdict,
     free(repeat);
     print_labeled("saved", example->run.saved_path, out);
     print_labeled("shrunk", example->shrunk, out);
+    if (example->shrunk != NULL && example->shrinking.needs_timing) {
+        print_labeled("caution", "it may depend on the nodes' random numbers",
+                      out);
+    }
     print_size(example, out);
     print_labeled("page", example->page, out);
     if (is_unexplainable(cause)) {

@@ -157,6 +157,23 @@ static void print_others_shrunk(const struct test_verdict *verdict,
     }
 }
 
+/* Prints one line if a shrunk scenario may pass with its defect still there. */
+static void print_fragile_shrunk(const struct test_verdict *verdict, FILE *out)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        const struct finding_example *example =
+            &verdict->findings.items[i].example;
+        count += example->shrunk != NULL && example->shrinking.needs_timing;
+    }
+    if (count > 0) {
+        fprintf(
+            out,
+            "%s may depend on the nodes' random numbers; keep the saved %s.\n",
+            sim_count(count, "shrunk file").text, count > 1 ? "ones" : "one");
+    }
+}
+
 /* Prints the cause's web page, the commands to run next, and the last line. */
 static void print_next_steps(const struct screen *screen,
                              const struct finding *cause, FILE *out)
@@ -385,6 +402,7 @@ void test_print_short_rest(const struct test_verdict *verdict,
                             test_last_line_of(verdict, terminal_width(out))};
     if (test_n_failing_causes(verdict) > 0) {
         print_others_shrunk(verdict, worst_cause(verdict), out);
+        print_fragile_shrunk(verdict, out);
         print_next_steps(&screen, worst_cause(verdict), out);
     } else {
         print_not_failed(&screen, fitting_brevity(&screen), out);
