@@ -10,6 +10,7 @@
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/failure.h"
+#include "tools/command/failure/guilty_place.h"
 #include "tools/command/jobs/driver.h"
 #include "tools/command/load/node.h"
 #include "tools/command/program/notes.h"
@@ -358,6 +359,11 @@ bool tracer_save(const struct tracer *tracer, struct finding *const *findings,
         good = finish_saving(tracer, findings[i], folder);
         if (needs_diagnosis(tracer, findings[i])) {
             take_diagnosis(findings[i]);
+        }
+        if (good) {
+            const struct finding_example *example = &findings[i]->example;
+            artifact_add_place(example->run.saved_path,
+                               guilty_place_of(&example->diagnosis));
         }
     }
     return good;

@@ -173,6 +173,20 @@ static void read_root_cause(struct sim_json *json,
     }
 }
 
+static void read_place(struct sim_json *json, struct guilty_place *place)
+{
+    const struct sim_json_value *object =
+        sim_json_member(json, sim_json_top(json), "place");
+    const char *functions = newer_text_of(json, object, "functions");
+    const char *line = newer_text_of(json, object, "line");
+    if (object != NULL && functions != NULL && line != NULL) {
+        snprintf(place->functions, sizeof place->functions, "%s", functions);
+        snprintf(place->line, sizeof place->line, "%s", line);
+        terminal_make_plain(place->functions, TERMINAL_ONE_LINE);
+        terminal_make_plain(place->line, TERMINAL_ONE_LINE);
+    }
+}
+
 static void read_rate(struct sim_json *json, struct rate *rate)
 {
     const struct sim_json_value *object =
@@ -256,6 +270,7 @@ static void read_head(struct sim_json *json, struct artifact *artifact)
     }
     read_failure(json, artifact);
     read_root_cause(json, &artifact->root_cause);
+    read_place(json, &artifact->place);
     read_rate(json, &artifact->rate);
     read_last_steps(json, artifact);
 }

@@ -15,6 +15,7 @@
  *   exemptions         with "node": their names (exemptions.def), or "none"
  *   steps, time_us, hash  the length and the hash of the whole run
  *   guilty             the first "step" to break a "rule" of Raft, if known
+ *   place              the guilty "functions" and "line", if they were traced
  *   rate               how often other seeds failed, if `test` measured it
  *   faults             the lines of the trace at which faults struck
  *   last_steps         the last lines of the trace
@@ -29,12 +30,11 @@
 #define TOOLS_ARTIFACT_H
 
 #include "tools/command/cli/input.h"
+#include "tools/command/failure/guilty_place.h"
 #include "tools/command/failure/rate.h"
 #include "tools/command/failure/root_cause.h"
 #include "tools/command/runner/request.h"
 #include "tools/command/runner/runner.h"
-
-struct diagnosis;
 
 #define ARTIFACT_FORMAT "raftsim failure 1"
 
@@ -42,6 +42,7 @@ struct diagnosis;
 struct artifact {
     struct failure failure;
     struct root_cause root_cause; /* First step that broke a rule of Raft. */
+    struct guilty_place place;    /* Where in the source it was broken. */
     struct rate rate;             /* How often other seeds failed alike. */
     char *text;                   /* Message of the failure. */
     /* The last lines of the trace, each with its newline, or "". */
@@ -84,6 +85,9 @@ char *artifact_save_unrecorded(const char *directory, const char *file,
 
 /* Adds a rate to the file at `path`, or prints why it cannot. */
 void artifact_add_rate(const char *path, const struct rate *rate);
+
+/* Does the same with a place, unless that is unknown or the file has one. */
+void artifact_add_place(const char *path, struct guilty_place place);
 
 /* Returns whether files can probably be saved there, and prints on stderr if
  * they cannot. It creates nothing. */

@@ -428,20 +428,45 @@ char *artifact_save_unrecorded(const char *directory, const char *file,
         artifact_path(directory, file, text, seed, failure->what));
 }
 
-void artifact_add_rate(const char *path, const struct rate *rate)
+/* Inserts a member before "failure", unless the file has it. `value` is JSON.
+ */
+static void add_member(const char *path, const char *key, const char *value)
 {
     size_t size;
     char *bytes = input_read_any(path, &size);
     const char *at = bytes != NULL ? strstr(bytes, "\n  \"failure\":") : NULL;
-    if (at != NULL && rate->runs > 0) {
-        char *text = sim_format(
-            "%.*s\n  \"rate\": { \"runs\": %" PRIu64 ", \"failed\": %" PRIu64
-            ", \"steps\": \"%" PRIx64 "\", \"nemeses\": \"%" PRIx64
-            "\", \"timeouts_us\": %" PRIu64 " },%s",
-            (int)(at - bytes), bytes, rate->runs, rate->failed, rate->steps,
-            rate->nemeses, rate->timeouts_us, at);
+    struct sim_phrase start = sim_phrase("\n  \"%s\":", key);
+    if (at != NULL && strstr(bytes, start.text) == NULL) {
+        char *text = sim_format("%.*s%s %s,%s", (int)(at - bytes), bytes,
+                                start.text, value, at);
         atomic_file_write(path, text, strlen(text));
         free(text);
     }
     free(bytes);
+}
+
+void artifact_add_rate(const char *path, const struct rate *rate)
+{
+    if (rate->runs > 0) {
+        char *value =
+            sim_format("{ \"runs\": %" PRIu64 ", \"failed\": %" PRIu64
+                       ", \"steps\": \"%" PRIx64 "\", \"nemeses\": \"%" PRIx64
+                       "\", \"timeouts_us\": %" PRIu64 " }",
+                       rate->runs, rate->failed, rate->steps, rate->nemeses,
+                       rate->timeouts_us);
+        add_member(path, "rate", value);
+        free(value);
+    }
+}
+
+void artifact_add_place(const char *path, struct guilty_place place)
+{
+    if (guilty_place_is_known(&place)) {
+        struct sim_json_writer json = {.text = NULL};
+        guilty_place_put(&json, NULL, &place);
+        char *value = sim_format("%.*s", (int)json.size, json.text);
+        add_member(path, "place", value);
+        free(value);
+        sim_json_writer_clear(&json);
+    }
 }

@@ -5,6 +5,7 @@ command_sources += files(
   'failed_run.c',
   'failure.c',
   'failure_text.c',
+  'guilty_place.c',
   'identity.c',
   'inevitability.c',
   'isolation.c',

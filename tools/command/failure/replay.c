@@ -19,6 +19,9 @@
 /* These runs take a Raft in Python a minute or two. */
 #define USUAL_SEARCH_RUNS 100u
 
+/* Tracing a run is slow, so a search ends after so many of another cause. */
+#define MAX_RUNS_ELSEWHERE 32u
+
 /* Skips numbers such as "144", "-1" and "0xc0f8". */
 static const char *skip_numbers(const char *text)
 {
@@ -194,6 +197,31 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
     }
 }
 
+/* Traces a run that has failed the saved check, if there is a saved place. */
+static struct guilty_place place_of_run(const struct artifact *artifact,
+                                        const struct runner_options *options,
+                                        const struct runner_outcome *outcome)
+{
+    return guilty_place_is_known(&artifact->place)
+               ? guilty_place_find(artifact->scenario, options, outcome)
+               : (struct guilty_place){0};
+}
+
+void replay_compare_place(const struct artifact *artifact,
+                          const struct runner_options *options,
+                          const struct runner_outcome *outcome,
+                          struct replay *replay)
+{
+    if (replay->end != REPLAY_SAME || !replay->divergence.parted) {
+        return;
+    }
+    struct guilty_place place = place_of_run(artifact, options, outcome);
+    if (guilty_place_differs(&place, &artifact->place)) {
+        replay->end = REPLAY_OTHER;
+        replay->other_place = place;
+    }
+}
+
 uint64_t replay_diverged_at(const struct replay *replay)
 {
     const struct sim_parting *divergence = &replay->divergence;
@@ -338,11 +366,42 @@ static void end_attempt(struct attempt *attempt)
     sim_scenario_free(attempt->artifact.scenario);
 }
 
+/* Saves an attempt that has failed the same check, unless another place in the
+ * source is guilty. That counts as another failure, and so rules out FIXED. */
+static void take_failure(const struct attempt *attempt, const char *directory,
+                         struct replay *replay)
+{
+    const struct artifact *artifact = &attempt->artifact;
+    struct replay_search *search = &replay->search;
+    struct guilty_place place =
+        place_of_run(artifact, &attempt->options, &attempt->outcome);
+    if (guilty_place_differs(&place, &artifact->place)) {
+        search->n_other_failures++;
+        search->n_elsewhere++;
+        if (!guilty_place_is_known(&replay->other_place)) {
+            replay->other_place = place;
+        }
+        return;
+    }
+
+    replay->is_untraced = guilty_place_is_known(&artifact->place) &&
+                          !guilty_place_is_known(&place);
+    search->found = true;
+    search->type = attempt->replay.failure.type;
+    search->saved_path = artifact_save(
+        directory, artifact->file, &artifact->expanded, &attempt->options,
+        &attempt->outcome, attempt->replay.differs);
+    if (search->saved_path != NULL) {
+        artifact_add_place(search->saved_path, place);
+    }
+}
+
 /* Runs the scenario with the search's seed, and saves the same failure. */
 static void try_seed(const struct artifact *artifact,
                      const struct runner_options *options,
-                     const char *directory, struct replay_search *search)
+                     const char *directory, struct replay *replay)
 {
+    struct replay_search *search = &replay->search;
     struct attempt attempt = attempt_of(artifact, options, search->seed);
     if (attempt.artifact.scenario != NULL &&
         (!isolation_is_needed_for(artifact, options) ||
@@ -352,11 +411,7 @@ static void try_seed(const struct artifact *artifact,
         search->n_other_failures += attempt.replay.end == REPLAY_OTHER ? 1 : 0;
         search->n_rule_broken += attempt.replay.violation_step > 0 ? 1 : 0;
         if (attempt.replay.end == REPLAY_SAME) {
-            search->found = true;
-            search->type = attempt.replay.failure.type;
-            search->saved_path = artifact_save(
-                directory, artifact->file, &artifact->expanded,
-                &attempt.options, &attempt.outcome, attempt.replay.differs);
+            take_failure(&attempt, directory, replay);
         }
     }
     end_attempt(&attempt);
@@ -489,7 +544,7 @@ void replay_search(const struct artifact *artifact,
     while (!search->found && !runner_is_interrupted() &&
            !program_is_refused(options->simulation.node_type)) {
         uint64_t runs = max_runs != NULL ? *max_runs : usual_runs(replay);
-        if (search->runs >= runs) {
+        if (search->runs >= runs || search->n_elsewhere == MAX_RUNS_ELSEWHERE) {
             break;
         }
         if (progress_bar_due(&bar)) {
@@ -499,7 +554,7 @@ void replay_search(const struct artifact *artifact,
         search->seed = artifact->seed + ++search->runs;
         if (ahead.pool == NULL ||
             !settle_by_worker(&ahead, artifact, options, runs, search)) {
-            try_seed(artifact, options, directory, search);
+            try_seed(artifact, options, directory, replay);
         }
     }
     lookahead_clear(&ahead);

@@ -10,7 +10,8 @@
 /* The runs with other seeds, for a failure that the replay did not show. */
 struct replay_search {
     uint64_t runs;             /* 0 if there was no search. */
-    uint64_t n_other_failures; /* Runs that failed another check. */
+    uint64_t n_other_failures; /* Runs that failed in another way. */
+    uint64_t n_elsewhere;      /* Of those: the same check, at another place. */
     uint64_t n_rule_broken;    /* Runs that broke `root_cause.rule`. */
     uint64_t n_passed;      /* Runs that had the failure's faults and passed. */
     bool found;             /* A run had the same failure. */
@@ -36,9 +37,12 @@ struct replay {
     const char *why_check_is_off;
     bool binary_changed; /* The Raft is another build than the saved one. */
     struct replay_search search;
-    bool is_strict; /* --strict: replay_is_undecided() counts as failing. */
-    bool twice;     /* Run twice, because it was saved as not repeatable. */
-    bool differs;   /* The two runs differed. */
+    /* Where a run that failed the same check went wrong, if not as saved. */
+    struct guilty_place other_place;
+    bool is_untraced; /* The search's find has no place to compare. */
+    bool is_strict;   /* --strict: replay_is_undecided() counts as failing. */
+    bool twice;       /* Run twice, because it was saved as not repeatable. */
+    bool differs;     /* The two runs differed. */
     struct sim_difference difference; /* How they differed. */
 };
 
@@ -48,10 +52,18 @@ struct replay {
 void replay_run(struct artifact *artifact, struct runner_options *options,
                 struct runner_outcome *outcome, struct replay *replay);
 
+/* Makes the end REPLAY_OTHER if the run has left the recording, and then failed
+ * the same check at another place in the source. */
+void replay_compare_place(const struct artifact *artifact,
+                          const struct runner_options *options,
+                          const struct runner_outcome *outcome,
+                          struct replay *replay);
+
 /* If the failure did not repeat, runs its scenario with further seeds, until
- * one fails the same check. That run is saved in `directory`. If `max_runs` is
- * NULL, the search is as long as the saved rate needs. A program's runs are
- * shared among `n_workers`, which changes no result. */
+ * one fails the same check, and not at another place. That run is saved in
+ * `directory`. If `max_runs` is NULL, the search is as long as the saved rate
+ * needs. A program's runs are shared among `n_workers`, which changes no
+ * result. */
 void replay_search(const struct artifact *artifact,
                    const struct runner_options *options,
                    const uint64_t *max_runs, uint32_t n_workers,

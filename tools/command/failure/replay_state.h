@@ -9,7 +9,7 @@
 /* How the replay ended, leaving aside the search with other seeds. */
 enum replay_end {
     REPLAY_SAME,        /* Failed the same check. */
-    REPLAY_OTHER,       /* Failed another check. */
+    REPLAY_OTHER,       /* Failed another check, or at another place. */
     REPLAY_PASSED,      /* Passed, which alone does not show a fix. */
     REPLAY_OUTDATED,    /* Passed, but raftsim has changed since. */
     REPLAY_INTERRUPTED, /* Did not end, so nothing is known. */

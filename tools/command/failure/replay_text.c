@@ -145,6 +145,18 @@ static bool add_rate(struct sim_text *text, const struct artifact *artifact,
            replay->search.n_other_failures == 0;
 }
 
+/* Returns whether the saved check still fails, but only at other places. */
+static bool fails_elsewhere(const struct replay *replay)
+{
+    return guilty_place_is_known(&replay->other_place) && !replay->search.found;
+}
+
+static void print_place(const char *label, const struct guilty_place *place,
+                        FILE *out)
+{
+    fprintf(out, "    %-5s  %s, in %s\n", label, place->line, place->functions);
+}
+
 /* Prints the evidence for the replay's state, and advice if it is undecided. */
 static void print_evidence(const struct artifact *artifact,
                            const struct replay *replay, FILE *out)
@@ -161,7 +173,15 @@ static void print_evidence(const struct artifact *artifact,
     }
     add_root_cause(&text, replay);
     add_search(&text, artifact, search);
-    if (replay_rests_on_rate(replay)) {
+    if (fails_elsewhere(replay)) {
+        sim_text_put(
+            &text,
+            " The same check still fails, but other code is guilty. That is "
+            "another cause, unless the code was only renamed or moved:");
+    } else if (replay->is_untraced) {
+        sim_text_put(&text, " Its guilty line was not found, so it may have "
+                            "another cause than this one:");
+    } else if (replay_rests_on_rate(replay)) {
         add_rate(&text, artifact, replay);
     } else if (replay_state(replay) == REPLAY_STATE_BREAKS_RULE) {
         sim_text_put(&text, " So the defect may only have moved. 'raftsim "
@@ -189,14 +209,23 @@ static void print_evidence(const struct artifact *artifact,
         terminal_wrap(out, text.bytes + 1, 2, terminal_width(out));
     }
     free(text.bytes);
+    if (fails_elsewhere(replay) || replay->is_untraced) {
+        print_place("saved", &artifact->place, out);
+    }
+    if (fails_elsewhere(replay)) {
+        print_place("now", &replay->other_place, out);
+    }
     if (search->saved_path != NULL) {
-        fprintf(out, "  Saved as %s; you can delete the old file.\n",
-                search->saved_path);
+        fprintf(out, "  Saved as %s%s.\n", search->saved_path,
+                replay->is_untraced ? "" : "; you can delete the old file");
     }
 }
 
 static const char *headline_of(const struct replay *replay)
 {
+    if (fails_elsewhere(replay) && replay->end == REPLAY_PASSED) {
+        return "UNDECIDED: the check fails only at another place";
+    }
     switch (replay_state(replay)) {
     case REPLAY_STATE_STILL_FAILING:
         return replay->search.found ? "STILL FAILING with another seed"

@@ -9,6 +9,7 @@
 #include "sim/run/recording_json.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failure.h"
+#include "tools/command/failure/guilty_place.h"
 #include "tools/command/failure/machine.h"
 #include "tools/command/failure/replay.h"
 #include "tools/command/failure/replay_state.h"
@@ -284,6 +285,7 @@ static void put_replay_result(struct sim_json_writer *json,
     json_put_if_true(json, "check_off", replay->is_check_off);
     json_put_if_nonzero(json, "guilty_step", replay->root_cause.step);
     json_put_if_nonzero(json, "breaks_rule_in_step", replay->violation_step);
+    guilty_place_put(json, "other_place", &replay->other_place);
     if (replay->search.runs > 0) {
         put_search(json, &replay->search);
     }

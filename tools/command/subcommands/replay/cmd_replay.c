@@ -186,6 +186,7 @@ static enum exit_code replay_artifact(struct replayer *replaying,
     }
     tail_clear(&tail);
     report.last_steps = last_steps;
+    replay_compare_place(artifact, &replaying->runner, &outcome, &replay);
     search_and_count(replaying, path, artifact, &replay);
     enum exit_code code = EXIT_BAD_INPUT;
     if (!program_report_refusal(replaying->runner.simulation.node_type)) {

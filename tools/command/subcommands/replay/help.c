@@ -21,7 +21,8 @@ static const struct help_line results[] = {
     {"STILL FAILING", "The same check fails, in the replay or with another "
                       "seed of its scenario. A crash is the same if only "
                       "numbers, such as its line, have changed."},
-    {"FAILS DIFFERENTLY", "The replay fails another check."},
+    {"FAILS DIFFERENTLY", "The replay fails another check, or the same one at "
+                          "another place in the source."},
     {"FIXED",
      "The run reached the first step that broke the rule behind the failure, "
      "which may come before the guilty step. Now it keeps that rule in every "
@@ -54,7 +55,9 @@ static const struct help_line results[] = {
     {NULL,
      "If the failure does not occur, raftsim runs its scenario "
      "with the seeds that follow (see --search). The first run that fails the "
-     "same check is saved beside FILE. It does not search for a hang."},
+     "same check is saved beside FILE. It does not search for a hang. If FILE "
+     "names the guilty functions, a run in which others are guilty counts as "
+     "another failure, and both places are printed."},
     {NULL,
      "With --json, each line has the member \"replay\". Its \"state\" is "
      "\"still_failing\", \"fails_otherwise\", \"fixed\", \"undecided\" or "
@@ -64,7 +67,8 @@ static const struct help_line results[] = {
      "run that did not fail, or \"outdated\" in its place if "
      "\"raftsim_changed\". It has \"binary_changed\" if the node names another "
      "build than the file, \"guilty_step\" if the file names such a first "
-     "step, \"check_off\" if the check that failed is off for the node, and "
+     "step, \"other_place\" if the check failed at another place, "
+     "\"check_off\" if the check that failed is off for the node, and "
      "\"breaks_rule_in_step\" if the run breaks that step's rule."},
     {NULL, NULL},
 };
