@@ -93,10 +93,21 @@ has_apt_lists() {
     [ -n "$(apt-cache madison meson 2>/dev/null)" ]
 }
 
+# Leaves in $candidates a line "PACKAGE VERSION" for each package of the list that apt
+# could install, and nothing if apt has no lists. It asks for all at once, because in a
+# container each call of apt-cache reads the lists anew, which takes a second.
+read_candidates() {
+    candidates=
+    has_apt_lists || return 0
+    # shellcheck disable=SC2046  # lists of words
+    candidates=$(LC_ALL=C apt-cache policy $(packages_of $(purposes)) 2>/dev/null | awk '
+        /^[^ ]/ { sub(/:$/, ""); name = $0 }
+        /^ *Candidate: [0-9]/ { sub(/^[0-9]*:/, "", $2); print name, $2 }')
+}
+
 # The version that apt would install; nothing if it knows none.
 candidate_of() { # PACKAGE
-    LC_ALL=C apt-cache policy "^$(say "$1" | sed 's/+/[+]/g')\$" 2>/dev/null |
-        sed -n 's/^ *Candidate: \([0-9]*:\)\{0,1\}\([0-9]\)/\2/p' | head -n 1
+    say "$candidates" | awk -v name="$1" '$1 == name { print $2; exit }'
 }
 
 # Prints why the distribution cannot supply one of the packages. Fails if it can
@@ -106,7 +117,7 @@ why_unavailable() { # PACKAGE[=VERSIONS]...
         say "there is no apt-get; install what these Debian packages hold: $*"
         return
     fi
-    has_apt_lists || return 1
+    [ -n "${candidates-}" ] || return 1
     for package in "$@"; do
         name=${package%%=*}
         version=$(candidate_of "$name")
@@ -173,7 +184,8 @@ installable_of() { # PURPOSE...
 # missing that the distribution has. The output of apt goes to $log.
 install_for() { # PURPOSE...
     not_installed="installing did not help"
-    has_apt || return 0
+    has_apt && [ -n "$(missing_of "$@")" ] || return 0
+    read_candidates
     wanted=$(installable_of "$@")
     [ -n "$wanted" ] || return 0
     if ! can_be_root; then
@@ -183,6 +195,7 @@ install_for() { # PURPOSE...
     # The lists may be absent, or too old to find the packages they name.
     say "Reading the lists of packages"
     apt_get update >"${log:?}" 2>&1 || true
+    read_candidates
     wanted=$(installable_of "$@")
     [ -n "$wanted" ] || return 0
     say "Installing $wanted (the log is in $log)"

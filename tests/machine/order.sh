@@ -29,10 +29,14 @@ stand_in() { # PROGRAM
 
 # The distribution has libuv and Meson, and nothing else; SQLite is installed.
 stand_in apt-cache <<'END'
+echo "$1" >>"$MACHINE/apt-cache.log"
 [ -e "$MACHINE/lists" ] || exit 0
 case $* in
 'madison meson') echo meson ;;
-*libuv1-dev*) [ -e "$MACHINE/not-packaged" ] || echo '  Candidate: 1.44.2-1' ;;
+policy*libuv1-dev*)
+    [ -e "$MACHINE/not-packaged" ] && version='(none)' || version=1:1.44.2-1
+    printf '%s:\n  Candidate: %s\n' libuv1-dev "$version" meson 1.0.1-5
+    ;;
 esac
 END
 stand_in apt-get <<'END'
@@ -68,8 +72,11 @@ fail() {
 # set_up CI CODE [OPTION]: the last lines of the output are left in $scratch/last.
 set_up() {
     code=0
+    : >"$MACHINE/apt-cache.log"
     env "CI=$1" ./tools/test --all --set-up ${3:+"$3"} >"$scratch/out" 2>&1 || code=$?
     [ "$code" = "$2" ] || fail "exit code $code with CI=$1, not $2"
+    [ "$(wc -l <"$MACHINE/apt-cache.log")" -le 4 ] ||
+        fail "apt-cache is asked more than twice before the update and twice after it"
     sed -n '/ s in all/,$p' "$scratch/out" >"$scratch/last"
 }
 
