@@ -17,6 +17,49 @@ seconds() {
     date +%s
 }
 
+# --- progress -----------------------------------------------------------------
+
+# Prints the last count that ninja or `meson test` wrote to $log, if there is one.
+last_count() {
+    tail -n 50 "${log:?}" | LC_ALL=C sed -n \
+        -e 's|^\[\([0-9]*\)/\([0-9]*\)\] .*|, \1 of \2 files built|p' \
+        -e 's|^ *\([0-9][0-9]*\)/\([0-9][0-9]*\) .*|, \1 of \2 test programs done|p' |
+        tail -n 1
+}
+
+# Goes on until it is killed or the script ends. A terminal has one line that is renewed
+# each second, and a log gets a line every 20 seconds.
+show_progress() { # LABEL
+    since=$(seconds)
+    turns=0
+    while kill -0 $$ 2>/dev/null; do
+        if is_terminal; then
+            printf '\r%s: %d s%s\033[K' "$1" $(($(seconds) - since)) "$(last_count)"
+        elif [ $((turns % 20)) = 19 ]; then
+            say "$1: $(($(seconds) - since)) s$(last_count)"
+        fi
+        turns=$((turns + 1))
+        sleep 1 >/dev/null 2>&1
+    done
+}
+
+is_terminal() {
+    [ -t 1 ] && [ "${TERM:-dumb}" != dumb ]
+}
+
+# Runs the command in a subshell with its output in $log, and shows how far it is.
+with_progress() { # LABEL COMMAND...
+    : >"${log:?}"
+    show_progress "   $1" &
+    progress_pid=$!
+    shift
+    outcome=0
+    ("$@") >"$log" 2>&1 || outcome=$?
+    { kill "$progress_pid" && wait "$progress_pid"; } 2>/dev/null || true
+    ! is_terminal || printf '\r\033[K'
+    return "$outcome"
+}
+
 # --- the list -----------------------------------------------------------------
 
 purposes() {
@@ -194,13 +237,13 @@ install_for() { # PURPOSE...
     fi
     # The lists may be absent, or too old to find the packages they name.
     say "Reading the lists of packages"
-    apt_get update >"${log:?}" 2>&1 || true
+    with_progress reading apt_get update || tail -n 5 "$log" >&2
     read_candidates
     wanted=$(installable_of "$@")
     [ -n "$wanted" ] || return 0
     say "Installing $wanted (the log is in $log)"
     # shellcheck disable=SC2086  # a list of words
-    if ! apt_get install $wanted >>"$log" 2>&1; then
+    if ! with_progress installing apt_get install $wanted; then
         tail -n 15 "$log" >&2
         not_installed="apt-get failed (on Ubuntu, 'universe' must be enabled)"
     fi
@@ -225,6 +268,13 @@ require() { # PURPOSE...
 }
 
 # --- building -----------------------------------------------------------------
+
+# A version manager's stand-in for python3 takes ten times as long to start as Python
+# does. A build starts it dozens of times, and the tests thousands.
+use_python_directly() {
+    python=$(python3 -c 'import sys; print(sys.executable)') || return 0
+    [ "$python" = "$(command -v python3)" ] || PATH=${python%/*}:$PATH
+}
 
 # Prints what Meson would find on this machine, as far as ninja does not watch it.
 describe_machine() {
