@@ -55,7 +55,8 @@ def main():
     build = arguments.build.resolve()
     raftsim, options = build / "tools/raftsim", sys.argv[end + 1:]
     folder = build / "tests/mutants/nodes"
-    if subprocess.run([sys.executable, "-B", BUILDER, build / "sim/libraftsim.a", folder,
+    archive = build / "sim/libraftsim_checkout.a"
+    if subprocess.run([sys.executable, "-B", BUILDER, archive, folder,
                        "--patch", *patches], stdout=subprocess.DEVNULL).returncode != 0:
         return 2
     print("| mutant | found by | runs | seconds |\n|---|---|---:|---:|")

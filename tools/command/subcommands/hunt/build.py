@@ -159,7 +159,7 @@ def build_library(options: argparse.Namespace, pool: ThreadPoolExecutor) -> obje
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("archive", type=Path,
-                        help="the simulator, for the adapter: build/sim/libraftsim.a")
+                        help="for the adapter: build/sim/libraftsim_checkout.a")
     parser.add_argument("folder", type=Path)
     parser.add_argument("--draw", type=int, help="so many mechanical mutants")
     parser.add_argument("--seed", type=int, default=1, help="of the draw")

@@ -52,7 +52,7 @@ static struct strvec builder_argv(const struct mechanical_options *options)
         strvec_add(&argv, "--source=%s", options->sources.items[i]);
     }
     strvec_add(&argv, "--");
-    strvec_take(&argv, self_sibling_path("../sim/libraftsim.a"));
+    strvec_take(&argv, self_sibling_path("../sim/libraftsim_checkout.a"));
     strvec_add(&argv, "%s", options->build);
     return argv;
 }
