@@ -3,10 +3,11 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/scenario/action_table.h"
 #include "sim/scenario/reader.h"
 #include "sim/scenario/spellings.h"
 
-/* A list of allowed keys longer than this is no help. */
+/* For a file that is not a scenario, a longer list is left to its help page. */
 #define SHORT_LIST 12u
 
 #define RESTART_OR_HEAL                                                        \
@@ -45,8 +46,10 @@ static const struct guess guesses[] = {
 #define AS_KEY                                                                 \
     "write the action as a key, such as \"crash\": 2 or \"delay\": \"50ms\""
 #define ONLY_NEMESES                                                           \
-    "only a fault in the list \"nemeses\" can be left to chance, with the "    \
-    "key \"chance\""
+    "only a fault in the list \"nemeses\" can be left to chance: with a "      \
+    "range "                                                                   \
+    "in \"every\", with \"odds\" for each event, or with \"chance\" for each " \
+    "seed"
 
 /* Advice for these is given if no other name or place is accepted. */
 static const struct guess fallbacks[] = {
@@ -128,6 +131,32 @@ static char *suggest_edit(struct scenario_reader *reader,
     return advice;
 }
 
+/* Returns the advice that lists what a fault can have beside its action. */
+static char *list_beside_action(const struct scenario_reader *reader,
+                                const struct sim_json_value *fault,
+                                const struct sim_keys *keys)
+{
+    struct sim_keys of_actions;
+    struct sim_keys of_own = {0};
+    sim_keys_below(&sim_key_actions, &of_actions);
+    for (size_t i = 0; i < SIM_ACTION_KIND_COUNT; i++) {
+        if (scenario__has(reader, fault, sim_action_types[i].key.name)) {
+            sim_keys_list(sim_action_types[i].key.with, &of_own);
+        }
+    }
+
+    const char *names[SIM_MAX_KEYS];
+    size_t count = 0;
+    for (size_t i = 0; i < keys->count; i++) {
+        if (!sim_keys_have(&of_actions, keys->names[i]) ||
+            sim_keys_have(&of_own, keys->names[i])) {
+            names[count++] = keys->names[i];
+        }
+    }
+    return sim_format("possible here: one action, and %s",
+                      scenario__join(names, count).text);
+}
+
 static char *advise(struct scenario_reader *reader,
                     const struct sim_json_value *member,
                     const struct sim_keys *keys)
@@ -140,7 +169,11 @@ static char *advise(struct scenario_reader *reader,
     if (advice != NULL) {
         return advice;
     }
-    return keys->count <= SHORT_LIST
+    if (sim_keys_have_row(keys, &sim_action_types[SIM_ACTION_CRASH].key)) {
+        return list_beside_action(reader, &reader->json.values[member->parent],
+                                  keys);
+    }
+    return reader->format == NULL || keys->count <= SHORT_LIST
                ? sim_format("possible here: %s",
                             scenario__join(keys->names, keys->count).text)
                : sim_format("'raftsim help %s' lists the possible keys",

@@ -27,6 +27,10 @@ It changes no run, and the schema takes it too.
   $ echo '{"description": "x", "raft": {"comment": 1, "coment": ""}}' | refused raftsim check -
   standard input:1:42: /raft/comment: 1 is not a string; write text in quotation marks
   standard input:1:45: /raft/coment: unknown key "coment"; did you mean "comment"?
+  Examples that work:
+    The nodes have other settings (top level):
+      "raft": {"election_timeout": "1s..2s", "heartbeat_interval": "200ms",
+       "pre_vote": false}
 
 ## A suggestion keeps the meaning
 
@@ -62,7 +66,7 @@ It changes no run, and the schema takes it too.
 
 ## Durations have units, and a default is called one
 
-  $ says() { echo "{\"description\": \"x\", $1}" | refused raftsim check - | cut -d' ' -f4-; }
+  $ says() { echo "{\"description\": \"x\", $1}" | refused raftsim check - | sed '/^Examples/,$d' | cut -d' ' -f4-; }
   $ says '"raft": {"election_timeout": "50ms"}'
   the heartbeat interval (50ms, the default of raft.heartbeat_interval) must be shorter than the minimum election timeout (50ms)
   $ says '"raft": {"heartbeat_interval": "1.5s"}'

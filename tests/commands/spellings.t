@@ -1,7 +1,7 @@
 Other spellings in scenarios, and the advice for what is still refused.
 
   $ other=../tests/good_scenarios/other_spellings.json
-  $ says() { echo "$1" | refused raftsim check - | cut -d: -f3-; }
+  $ says() { echo "$1" | refused raftsim check - | sed '/^Examples/,$d' | cut -d: -f3-; }
 
 ## Other spellings give the same runs as the standard ones
 
@@ -48,6 +48,10 @@ Other spellings in scenarios, and the advice for what is still refused.
   x.json:1:36: /election_timeout: 150 is not a duration; it could mean "150ms" or "150s", so write it with a unit
   x.json:3:42: /events/0/node: 4 is not a node; nodes are numbered from 1 to 3
   x.json:4:24: /events/1/loss: 5 is not a chance; write a percentage or parts per million, such as "2.5%" or "300ppm", or a fraction such as 0.025
+  Examples that work:
+    Half of the AppendEntries are lost (in "faults"):
+      {"at": "2s", "link": {"from": "leader", "to": "rest",
+       "messages": "append_request", "drop": "50%"}}
   $ printf '{"servers": 5,\n "events": [\n  {"time": "1s", "split": ["n1", "n2"]}]}' | raftsim check - | cut -d: -f1,2
   standard input: ok, with remarks
   standard input:3
@@ -65,7 +69,7 @@ Other spellings in scenarios, and the advice for what is still refused.
   41: /clients: unknown key "clients"; it is another spelling of "workload.clients", and cannot stand beside that
   $ says '{"faults": [{"at": "1s..2s", "crash": 1, "until": "3s"}, {"at": "1s", "isolate": 1, "restart_after": "1s"}]}'
   42: /faults/0/until: unknown key "until"; a fault ends after the time in "for", and "until" can replace that only beside an earlier, constant "at"
-  85: /faults/1/restart_after: unknown key "restart_after"; 'raftsim help format' lists the possible keys
+  85: /faults/1/restart_after: unknown key "restart_after"; possible here: one action, and "at", "after", "when", "for" or "optional"
 
 ## The other keys of the object decide what is suggested
 
@@ -92,7 +96,7 @@ Other spellings in scenarios, and the advice for what is still refused.
   35: /faults/0/crash: "rets" is not known; write a node's number
   67: /faults/1/bridge: "majorty" is not known; write a node's number
   $ refused raftsim check $other --set netwrok.nonsense=1
-  raftsim: --set 'netwrok.nonsense=1': a scenario has no key 'netwrok'; 'raftsim help format' lists the keys
+  raftsim: --set 'netwrok.nonsense=1': a scenario has no key 'netwrok'; it has $schema, description, shrunk_with, needs_timing, continue_after, machine_version, compose, seed, nodes, duration, raft, members, snapshots, network, disk, host, clocks, workload, initial, faults, nemeses, expect, comment
 
 ## A value that gives a guess two meanings is refused
 
@@ -153,7 +157,7 @@ Other spellings in scenarios, and the advice for what is still refused.
   raftsim: --set 'faults.0.to=1': faults.0 has no key 'to'; a path spells it as 'until' for a time, or 'link.to' for the nodes of a link
   raftsim: --set 'faults.0.at_ms=1': faults.0 has no key 'at_ms'; a path spells it as 'at', with a unit in the value
   raftsim: --set 'faults.0.restart_after=1': faults.0 has no key 'restart_after'; a path spells it as 'for'
-  raftsim: --set 'faults.0.every=1': faults.0 has no key 'every'; 'raftsim help format' lists the keys
+  raftsim: --set 'faults.0.every=1': faults.0 has no key 'every'; it has crash, restart, pause, resume, partition, isolate, cut, bridge, mesh, clog, link, disk, corrupt, clock, expire_timer, propose, read, heal, add, remove, promote, demote, replace, members, transfer, compact, stop, upgrade, unfinished_writes, lost_writes, raft, what, beyond, to_campaign, as, joint, at_once, ask, keep, at, after, when, for, optional, comment
 
 ## A key that fits nowhere in its fault gets advice
 
@@ -162,7 +166,7 @@ Other spellings in scenarios, and the advice for what is still refused.
   > done
   35: /faults/0/every: unknown key "every"; a fault that repeats belongs in the list "nemeses", where "from" takes the place of "at"
   35: /faults/0/delay: unknown key "delay"; it could mean a later start, the length in "for", or slow messages, which need a fault of their own
-  35: /faults/0/probability: unknown key "probability"; only a fault in the list "nemeses" can be left to chance, with the key "chance"
+  35: /faults/0/probability: unknown key "probability"; only a fault in the list "nemeses" can be left to chance: with a range in "every", with "odds" for each event, or with "chance" for each seed
   35: /faults/0/type: unknown key "type"; write the action as a key, such as "crash": 2 or "delay": "50ms"
 
 ## Restarting the word that was crashed gets a remark, which --strict allows

@@ -108,8 +108,8 @@ static void expect_examples(const struct sim_key_type *type, const char *before,
         cr_assert_not_null(variant->example, "%s has no example",
                            variant->name);
         snprintf(text, sizeof text,
-                 "{\"description\": \"x\", \"faults\": [{%s\"%s\": %s%s}]}",
-                 before, variant->name, variant->example, after);
+                 "{\"nodes\": 5, \"faults\": [{%s\"%s\": %s%s}]}", before,
+                 variant->name, variant->example, after);
         sim_scenario_free(
             sim_scenario_parse(text, strlen(text), NULL, &problems));
         cr_expect_eq(problems.count, 0, "%s: %s", text,

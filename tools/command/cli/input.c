@@ -7,6 +7,7 @@
 
 #include "sim/base/json.h"
 #include "sim/base/memory.h"
+#include "tools/command/cli/examples.h"
 #include "tools/command/cli/file_kind.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/cli/terminal.h"
@@ -15,6 +16,9 @@
 /* So many problems of a file are printed, which fit on a screen. */
 #define MAX_PROBLEMS 20u
 
+/* Advice of more bytes, such as the list of all actions, is printed once. */
+#define LONG_ADVICE 240u
+
 #define NO_MEMORY "the file does not fit into memory"
 
 const char *input_name(const char *path)
@@ -22,15 +26,46 @@ const char *input_name(const char *path)
     return strcmp(path, "-") == 0 ? "standard input" : path;
 }
 
-static void print_problem(FILE *out, const char *name,
-                          const struct sim_scenario_problem *problem)
+/* Returns the long advice of problem `index` if an earlier problem has the same
+ * message, or else NULL. */
+static const char *repeated_advice(const struct sim_scenario_problems *problems,
+                                   uint32_t index)
 {
+    const char *message = problems->items[index].message;
+    const char *advice = strstr(message, "; ");
+    if (advice == NULL || strlen(advice) <= LONG_ADVICE) {
+        return NULL;
+    }
+    for (uint32_t i = 0; i < index; i++) {
+        if (strcmp(problems->items[i].message, message) == 0) {
+            return advice;
+        }
+    }
+    return NULL;
+}
+
+static void print_problem(FILE *out, const char *name,
+                          const struct sim_scenario_problems *problems,
+                          uint32_t index)
+{
+    const struct sim_scenario_problem *problem = &problems->items[index];
+    const char *advice = repeated_advice(problems, index);
     fprintf(out, "%s:%u:%u: ", name, (unsigned)problem->line,
             (unsigned)problem->column);
     if (problem->pointer[0] != '\0') {
         fprintf(out, "%s: ", problem->pointer);
     }
-    fprintf(out, "%s\n", problem->message);
+    if (advice != NULL) {
+        fprintf(out, "%.*s; see above\n", (int)(advice - problem->message),
+                problem->message);
+    } else {
+        fprintf(out, "%s\n", problem->message);
+    }
+}
+
+static uint32_t count_shown(const struct sim_scenario_problems *problems)
+{
+    return problems->count > MAX_PROBLEMS + 1 ? MAX_PROBLEMS : problems->count;
 }
 
 char *input_read_any(const char *path, size_t *size)
@@ -51,15 +86,22 @@ void input_print_problems(const char *path,
                           const struct sim_scenario_problems *problems,
                           FILE *out)
 {
-    uint32_t shown =
-        problems->count > MAX_PROBLEMS + 1 ? MAX_PROBLEMS : problems->count;
+    uint32_t shown = count_shown(problems);
     for (uint32_t i = 0; i < shown; i++) {
-        print_problem(out, input_name(path), &problems->items[i]);
+        print_problem(out, input_name(path), problems, i);
     }
     if (shown < problems->count) {
         fprintf(out, "%s: %u more messages are not shown\n", input_name(path),
                 (unsigned)(problems->count - shown));
     }
+}
+
+void input_print_examples(const struct sim_scenario_problems *problems,
+                          FILE *out)
+{
+    struct sim_scenario_problems shown = *problems;
+    shown.count = count_shown(problems);
+    examples_print_for_problems(&shown, out);
 }
 
 cJSON *input_tree(const char *path, const char *text, size_t size)
@@ -147,6 +189,7 @@ struct sim_scenario *input_parse(const char *path, const char *text,
     struct sim_scenario *scenario =
         input_parse_quietly(text, size, seed, &problems);
     input_print_problems(path, &problems, stderr);
+    input_print_examples(&problems, stderr);
     sim_scenario_problems_free(&problems);
     return scenario;
 }

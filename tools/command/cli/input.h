@@ -43,6 +43,10 @@ void input_print_problems(const char *path,
                           const struct sim_scenario_problems *problems,
                           FILE *out);
 
+/* Prints, below the problems of a scenario, the examples that fit them. */
+void input_print_examples(const struct sim_scenario_problems *problems,
+                          FILE *out);
+
 /* Works like input_read() for any file, without a scenario's size limit. */
 char *input_read_any(const char *path, size_t *size);
 

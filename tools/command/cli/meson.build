@@ -2,6 +2,8 @@ command_sources += files(
   'adapters.c',
   'atomic_file.c',
   'command.c',
+  'example_rows.c',
+  'examples.c',
   'file_kind.c',
   'folder.c',
   'github.c',

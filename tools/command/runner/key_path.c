@@ -11,9 +11,6 @@
  * in "workload.operations.read". */
 #define SEARCH_DEPTH 3u
 
-/* A longer list of keys does not help the user. */
-#define SHORT_LIST 12u
-
 const struct sim_key *key_path_end(const struct key_path *path)
 {
     return path->count > 0 ? &path->parts[path->count - 1].key : &sim_key_top;
@@ -201,13 +198,11 @@ static bool refuse(const struct sim_key *key, const struct strvec *names,
     } else if (names->items[i][0] != '\0' &&
                find_meant(key, names, i, &meant)) {
         sim_text_add(problem, "did you mean '%s'?", meant.bytes);
-    } else if (keys.count <= SHORT_LIST) {
+    } else {
         for (size_t k = 0; k < keys.count; k++) {
             sim_text_add(problem, "%s%s", k > 0 ? ", " : "it has ",
                          keys.names[k]);
         }
-    } else {
-        sim_text_put(problem, "'raftsim help format' lists the keys");
     }
     free(meant.bytes);
     return false;

@@ -9,7 +9,10 @@
 #include "sim/base/memory.h"
 #include "sim/scenario/action_table.h"
 #include "tools/command/cli/grid.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/schema/key_text.h"
+
+#define WIDTH 80u /* Columns of a line. */
 
 enum column { TERM, VALUE, MEANING, DEFAULT, N_COLUMNS };
 
@@ -332,6 +335,16 @@ static void print_lines(const struct table *table, const char *introduction,
     free(page);
 }
 
+static void free_table(struct table *table)
+{
+    for (size_t i = 0; i < table->count; i++) {
+        for (size_t column = 0; column < N_COLUMNS; column++) {
+            free(table->entries[i].cells[column].bytes);
+        }
+    }
+    free(table->entries);
+}
+
 void key_table_print(const char *path, enum key_listing listing,
                      const char *introduction, const struct help_format *format,
                      FILE *out)
@@ -352,12 +365,85 @@ void key_table_print(const char *path, enum key_listing listing,
     } else {
         print_lines(&table, introduction, format, out);
     }
-    for (size_t i = 0; i < table.count; i++) {
-        for (size_t column = 0; column < N_COLUMNS; column++) {
-            free(table.entries[i].cells[column].bytes);
+    free_table(&table);
+}
+
+/* Prints the terms after a label, and breaks lines only between them. */
+static void print_terms(const char *label, const struct table *table, FILE *out)
+{
+    int column = fprintf(out, "  %s", label);
+    for (size_t i = 0; i < table->count; i++) {
+        const struct sim_text *term = &table->entries[i].cells[TERM];
+        if ((size_t)column + term->size + strlen(" ,") > WIDTH) {
+            column = fprintf(out, "\n   ") - 1;
+        }
+        column += fprintf(out, " %s%s", term->bytes,
+                          i + 1 < table->count ? "," : "\n");
+    }
+}
+
+/* Prints the entries under a label, or only their terms, and frees them. */
+static void print_group(const char *label, struct table *table, bool is_brief,
+                        FILE *out)
+{
+    if (table->count > 0 && is_brief) {
+        print_terms(label, table, out);
+    } else if (table->count > 0) {
+        fprintf(out, "  %s\n", label);
+        print_lines(table, NULL, &help_as_text, out);
+    }
+    free_table(table);
+}
+
+static void print_meaning(const char *path, FILE *out)
+{
+    const struct sim_key *key = sim_key_find(path);
+    const char *dot = strrchr(path, '.');
+    const struct sim_key *parent = sim_key_find(
+        sim_phrase("%.*s", dot != NULL ? (int)(dot - path) : 0, path).text);
+    struct table table = {0};
+    char *meaning = line_of(add_key(&table, key, object_of(parent)));
+    fputs(path, out);
+    if (key->example != NULL) {
+        fprintf(out, ": %s", key->example);
+    }
+    fputc('\n', out);
+    terminal_wrap(out, meaning, 2, WIDTH);
+    free(meaning);
+    free_table(&table);
+}
+
+void key_print(const char *path, bool is_brief, FILE *out)
+{
+    const struct sim_key *key = sim_key_find(path);
+    print_meaning(path, out);
+
+    struct table words = {0};
+    if (key->type->name != NULL || key->type->item != NULL) {
+        add_words(&words, key->type);
+    }
+    print_group("Words:", &words, true, out);
+
+    struct table inside = {0};
+    add_keys(&inside, key, false);
+    print_group("Keys in it:", &inside, is_brief, out);
+
+    struct table actions = {0};
+    for (size_t i = 0; i < SIM_ACTION_KIND_COUNT; i++) {
+        const struct sim_key *action = &sim_action_types[i].key;
+        if (sim_key_below(key, action->name) == action) {
+            sim_text_put(&add_entry(&actions)->cells[TERM], action->name);
         }
     }
-    free(table.entries);
+    print_group("Actions:", &actions, true, out);
+
+    struct table beside = {0};
+    struct sim_keys keys;
+    sim_keys_list(key->with, &keys);
+    for (size_t i = 0; i < keys.count; i++) {
+        add_key(&beside, keys.rows[i], sim_key_actions.type);
+    }
+    print_group("Keys beside it:", &beside, is_brief, out);
 }
 
 void key_rows_print(const struct help_line *rows, const char *columns,

@@ -24,6 +24,10 @@ void key_table_print(const char *path, enum key_listing listing,
                      const char *introduction, const struct help_format *format,
                      FILE *out);
 
+/* Prints for a terminal what the key at `path` means, the words that it takes,
+ * and the keys in it and beside it: with `is_brief`, only their names. */
+void key_print(const char *path, bool is_brief, FILE *out);
+
 /* Prints rows whose texts are Markdown: as plain items, or if `format` is NULL,
  * as a Markdown table with these `columns`. */
 void key_rows_print(const struct help_line *rows, const char *columns,

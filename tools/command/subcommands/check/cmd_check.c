@@ -164,7 +164,8 @@ static enum exit_code check_file(const struct option_values *values,
     int error = text == NULL ? errno : 0;
     struct sim_scenario *scenario = NULL;
     bool is_valid = false;
-    if (text != NULL && is_server_file(text, size)) {
+    bool is_server = text != NULL && is_server_file(text, size);
+    if (is_server) {
         if (sim_server_file_read(text, size, NULL, &problems)) {
             check_server_with_kit(path, (struct input_text){text, size},
                                   &problems, &locations);
@@ -190,6 +191,9 @@ static enum exit_code check_file(const struct option_values *values,
         input_print_problems(path, &locations, stdout);
     } else {
         input_print_problems(path, &problems, stdout);
+        if (!is_server) {
+            input_print_examples(&problems, stdout);
+        }
     }
     enum exit_code code = is_valid ? EXIT_AS_EXPECTED : EXIT_BAD_INPUT;
     sim_scenario_free(scenario);

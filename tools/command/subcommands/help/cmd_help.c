@@ -12,6 +12,7 @@
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/subcommands/help/help_key.h"
 #include "tools/command/subcommands/help/installed_headers.h"
 #include "tools/command/subcommands/help/manual.h"
 #include "tools/command/subcommands/help/pages.h"
@@ -284,6 +285,8 @@ static const struct help_line help_description[] = {
            "help seeds' says how to repeat a run."},
     {NULL, "If PAGE is the name of a check, a property or a rule, as a failure "
            "prints it, raftsim says what that means."},
+    {NULL, "If PAGE is a key of a scenario, such as cut or network.delay, "
+           "raftsim describes it on one screen."},
     {NULL, "'raftsim help schema' prints the JSON Schema of scenario files. "
            "See 'raftsim help format' for its use in editors."},
     {NULL, NULL},
@@ -329,8 +332,9 @@ static void print_manual_completions(const char *prefix)
     strvec_free(&names);
 }
 
-/* Prints the help page, manual page or description of a check named `topic`;
- * for a command, both of its pages. Returns false if the topic is unknown. */
+/* Prints the help page, manual page or description of a check or key named
+ * `topic`; for a command, both of its pages. Returns false if the topic is
+ * unknown. */
 static bool print_topic_text(const char *topic, FILE *out)
 {
     const struct help_page *page = help_find(help_pages, topic);
@@ -341,7 +345,8 @@ static bool print_topic_text(const char *topic, FILE *out)
             return true;
         }
         if (page == NULL) {
-            return help_describe_check(topic, out);
+            return help_describe_check(topic, out) ||
+                   help_describe_key(topic, out);
         }
     }
     help_print(page, &help_as_text, out);

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "tools/command/cli/examples.h"
 #include "tools/command/schema/key_tables.h"
 #include "tools/command/schema/schema.h"
 #include "tools/command/schema/spellings.h"
@@ -155,6 +156,11 @@ static bool print_table(const char *name, FILE *out)
         spellings_print(NULL, out);
         return true;
     }
+    bool only_common = strcmp(name, "common-faults") == 0;
+    if (only_common || strcmp(name, "examples") == 0) {
+        examples_print_table(only_common, out);
+        return true;
+    }
     if (strcmp(name, "values") == 0) {
         key_rows_print(value_syntax, "value | written as", NULL, out);
         return true;
@@ -169,7 +175,7 @@ static bool print_table(const char *name, FILE *out)
     for (size_t i = 0; i < N_TABLES; i++) {
         fprintf(stderr, " %s", tables[i].name);
     }
-    fputs(" spellings\n", stderr);
+    fputs(" examples common-faults spellings\n", stderr);
     return false;
 }
 

@@ -2,6 +2,7 @@ command_sources += files(
   'cmd_help.c',
   'help_checks.c',
   'help_example.c',
+  'help_key.c',
   'help_native.c',
   'help_nodes.c',
   'help_protocol.c',
