@@ -16,6 +16,14 @@ static bool add(struct sim_evidence *evidence, struct sim_evidence_item item)
 #define ADD(kind, ...)                                                         \
     add(evidence, (struct sim_evidence_item){kind, label, __VA_ARGS__})
 
+bool sim_show_way(struct sim_evidence *evidence, const char *way)
+{
+    if (evidence != NULL) {
+        evidence->way = way;
+    }
+    return true;
+}
+
 bool sim_show_headline(struct sim_evidence *evidence, const char *format, ...)
 {
     if (evidence != NULL) {

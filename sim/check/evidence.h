@@ -66,11 +66,16 @@ struct sim_evidence {
     uint32_t count;                   /* the number of `items` */
     struct sim_evidence_item items[SIM_MAX_EVIDENCE];
     struct sim_mentions mentions;
+    const char *way; /* see sim_show_way(); NULL for a rule's usual way */
 };
 
 /* Returns the log index of the first item, which a headline may name, or 0 if
  * that item is not about an entry. */
 uint64_t sim_evidence_index(const struct sim_evidence *evidence);
+
+/* Names the way in which a rule was broken, if there are several that have
+ * different causes. Baselines hold this literal, so it never changes. */
+SIM_RARE bool sim_show_way(struct sim_evidence *evidence, const char *way);
 
 SIM_RARE bool sim_show_headline(struct sim_evidence *evidence,
                                 const char *format, ...)

@@ -1,6 +1,7 @@
 #include "sim/check/survivable.h"
 
 #include <assert.h>
+#include <string.h>
 
 #include "sim/base/bisect.h"
 #include "sim/base/memory.h"
@@ -64,6 +65,17 @@ bool sim_survivable_has_property(uint32_t checks, enum sim_property property)
     return false;
 }
 
+uint32_t sim_message_mask(const char *name)
+{
+    for (enum sim_message_kind kind = 0; kind < SIM_MESSAGE_KIND_COUNT;
+         kind++) {
+        if (name != NULL && strcmp(name, sim_message_kind_name(kind)) == 0) {
+            return UINT32_C(1) << kind;
+        }
+    }
+    return 0;
+}
+
 void sim_survived_add(struct sim_survived *survived, enum sim_check check,
                       uint64_t step)
 {
@@ -83,9 +95,10 @@ bool sim_survived_has_step(const struct sim_survived *survived, uint64_t step)
     return at < survived->n_steps && survived->steps[at] == step;
 }
 
-const struct sim_survived *sim_checker_survive(struct sim_checker *checker,
-                                               uint32_t checks)
+const struct sim_survived *
+sim_checker_survive(struct sim_checker *checker,
+                    struct sim_continuation continuation)
 {
-    checker->survives = checks;
+    checker->continuation = continuation;
     return &checker->survived;
 }

@@ -12,6 +12,7 @@
 #include <stdint.h>
 
 #include "sim/check/checks.h"
+#include "sim/node.h"
 
 /* Returns the identifier of the check with this bit; NULL after the last. */
 const char *sim_survivable_name(size_t bit);
@@ -23,11 +24,23 @@ uint32_t sim_survivable_mask(enum sim_check check);
 /* Returns whether the set has a check of this property. */
 bool sim_survivable_has_property(uint32_t checks, enum sim_property property);
 
+/* What a run goes on after. A breach is *at* the kind of message that the node
+ * sends or handles in it, or else at SIM_MESSAGE_OTHER. */
+struct sim_continuation {
+    uint32_t checks;   /* A set of survivable checks. */
+    uint32_t messages; /* A bit for each kind at which it does; 0 means all. */
+};
+
+/* Returns the bit in `messages` of the kind with this name, or else 0. `name`
+ * may be NULL. */
+uint32_t sim_message_mask(const char *name);
+
 /* The breaches that a run has gone on after. */
 struct sim_survived {
     uint32_t checks; /* The set of those that have failed. */
     uint64_t *steps; /* The steps in which they did, ascending. */
     size_t n_steps, capacity;
+    enum sim_message_kind ended_at; /* Where the breach that ended it was. */
 };
 
 void sim_survived_add(struct sim_survived *survived, enum sim_check check,
@@ -36,9 +49,10 @@ void sim_survived_add(struct sim_survived *survived, enum sim_check check,
 /* `survived` may be NULL. */
 bool sim_survived_has_step(const struct sim_survived *survived, uint64_t step);
 
-/* Lets the run go on after the checks in this set. Returns the record of their
- * failures, which the checker owns. */
-const struct sim_survived *sim_checker_survive(struct sim_checker *checker,
-                                               uint32_t checks);
+/* Lets the run go on after these breaches. Returns the record of them, which
+ * the checker owns. */
+const struct sim_survived *
+sim_checker_survive(struct sim_checker *checker,
+                    struct sim_continuation continuation);
 
 #endif

@@ -372,6 +372,26 @@ static void add_loss(const struct sim_recorder *rec, uint32_t start,
 
 /* --- the whole ------------------------------------------------------------ */
 
+static void name_input(const struct sim_recorder *rec, uint32_t record,
+                       struct sim_blame *blame)
+{
+    const struct rec_record *r = sim_rec_get(rec, record);
+    const struct rec_message *input = sim_rec_input(rec, record);
+    if (input != NULL) {
+        blame->message = sim_message_kind_name(input->message.kind);
+        blame->input = blame->message;
+    } else {
+        blame->input =
+            sim_input_name(r->kind == REC_STEP ? r->input : SIM_INPUT_START);
+    }
+
+    /* Such a node shows a change some steps after the input that led to it. */
+    if (r->kind == REC_STEP &&
+        rec->machines[r->node].traits.exempt.late_outputs) {
+        blame->input = NULL;
+    }
+}
+
 static void blame_violation(const struct sim_recorder *rec,
                             const struct sim_why_story *story,
                             struct sim_blame *blame)
@@ -389,10 +409,13 @@ static void blame_violation(const struct sim_recorder *rec,
     blame->led_there = story->breach_on_path;
     blame->node = line->node;
     blame->step = line->step;
-    const struct rec_message *input = sim_rec_input(
-        rec, is_message ? rec->messages[line->number].made : line->record);
-    blame->message =
-        input != NULL ? sim_message_kind_name(input->message.kind) : NULL;
+    blame->way =
+        is_message
+            ? sim_message_kind_name(rec->messages[line->number].message.kind)
+            : evidence.way;
+    name_input(rec,
+               is_message ? rec->messages[line->number].made : line->record,
+               blame);
     if (is_message) {
         add_message(rec, line->number, blame);
     } else if (sim_rec_get(rec, line->record)->kind == REC_START) {

@@ -56,6 +56,12 @@ struct sim_blame {
     uint64_t step;
     /* With `rule`: the kind of message that `step` has handled, or NULL. */
     const char *message;
+    /* With `rule`: that kind, or else that of the other input, such as "timer".
+     * It is NULL if the node may have acted on an earlier one. */
+    const char *input;
+    /* With `rule`: the kind of the message that breaks it, or else the name
+     * from sim_show_way(), which may be NULL. */
+    const char *way;
 
     /* The suspects. The first whose source statement is found is blamed. */
     struct sim_state_change changes[SIM_BLAME_MAX_CHANGES];

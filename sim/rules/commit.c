@@ -158,6 +158,7 @@ static bool commits_by_minority(const struct rule_step *s)
         sim_rec_members(rec, sim_rec_quorum_tip(rec, s->record));
     sim_show_tally(s->evidence, "acknowledged it", &set, members);
     if (members != NULL && sim_configuration_is_joint(members)) {
+        sim_show_way(s->evidence, "joint_configuration");
         sim_show_headline(
             s->evidence, "Node %u commits without a majority of %s voters",
             s->r->node,

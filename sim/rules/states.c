@@ -293,6 +293,7 @@ bool rules__keeps_other_entry(const struct rule_step *s)
                " has %s",
                sim_phrase_entry_at(rec->tree, tip, index).text, term,
                sim_phrase_entry_at(rec->tree, leader->tip, index).text) &&
+           sim_show_way(s->evidence, "keeps_conflict") &&
            sim_show_headline(s->evidence,
                              "Node %u stores entries, but keeps one that "
                              "conflicts with the leader's log",
@@ -318,6 +319,7 @@ bool rules__appends_as_follower(const struct rule_step *s)
            sim_rec_first_with(rec, s->r->tip) == s->record &&
            rules__report(s->how, ", though it is not the leader, and no leader "
                                  "has that entry") &&
+           sim_show_way(s->evidence, "appends_as_follower") &&
            sim_show_headline(
                s->evidence,
                "Node %u appends a command although it is not the leader",
@@ -393,6 +395,7 @@ bool rules__deletes_leaders_entry(const struct rule_step *s)
                s->how,
                ", though it is in term %" PRIu64 ", whose leader has %s",
                s->after->hard_state.term, sim_phrase_entry(position).text) &&
+           sim_show_way(s->evidence, "entries_of_other_leader") &&
            sim_show_headline(
                s->evidence,
                "Node %u takes entries that are not from the leader of its term",
@@ -481,6 +484,7 @@ bool rules__commits_without_leader(const struct rule_step *s)
 {
     return s->r->rare->snapshot.index != s->after->commit_index &&
            relies_on_minority(s, s->after->commit_index) &&
+           sim_show_way(s->evidence, "without_leader") &&
            sim_show_headline(
                s->evidence,
                "Node %u commits an entry that no leader has committed",

@@ -186,6 +186,8 @@ static bool changes_vote(const struct rule_step *s)
                          has.vote == SIM_NONE ? "and forgets that it"
                                               : "though it had",
                          had.vote) &&
+           sim_show_way(s->evidence,
+                        has.vote == SIM_NONE ? "forgets_vote" : NULL) &&
            sim_show_headline(s->evidence, "Node %u %s", s->r->node,
                              has.vote == SIM_NONE
                                  ? "forgets its vote within a term"
@@ -291,6 +293,7 @@ static bool ignores_own_majority(const struct rule_step *s)
            report_if_majority(
                s, &votes,
                ", and does not become leader, though it has the votes of ") &&
+           sim_show_way(s->evidence, "ignores_majority") &&
            sim_show_headline(s->evidence,
                              "Node %u has a majority, but does not lead",
                              s->r->node);
@@ -360,6 +363,7 @@ static bool miscounts_votes(const struct rule_step *s)
     sim_rec_add_voters(s->how, members);
     report_duplicate_vote(s);
     if (!sim_set_is_empty(&stale)) {
+        sim_show_way(s->evidence, "votes_of_older_term");
         sim_show_headline(s->evidence, "Node %u counts votes of an older term",
                           s->r->node);
         sim_text_put(s->how, "; ");

@@ -158,9 +158,9 @@ static void read_compose(struct scenario_reader *reader,
     }
 }
 
-static void read_checks(struct scenario_reader *reader,
-                        const struct sim_json_value *value,
-                        const struct sim_key *key, void *out)
+static void read_keyword_set(struct scenario_reader *reader,
+                             const struct sim_json_value *value,
+                             const struct sim_key *key, void *out)
 {
     const struct sim_key item = {key->name, .type = key->type->item};
     if (!scenario__is_list(reader, value, key->type)) {
@@ -181,7 +181,11 @@ static const struct sim_key_type survivable_checks = {
     SIM_FORM_LIST, .item = &survivable_check,
     .hint = "write the names of checks, such as "
             "[\"settings_obeyed.pre_vote_ignored\"]",
-    .read = read_checks};
+    .read = read_keyword_set};
+static const struct sim_key_type message_kinds = {
+    SIM_FORM_LIST, .item = &scenario__message_kind,
+    .hint = "write kinds of message, such as [\"vote_request\"]",
+    .read = read_keyword_set};
 static const struct sim_key_type compose = {SIM_FORM_FLAG,
                                             .read = read_compose};
 static const struct sim_key_type description = {SIM_FORM_TEXT,
@@ -233,6 +237,10 @@ static const struct sim_key top_keys[] = {
      .text = "The run goes on after it has failed one of these "
              "[checks](checks.md#going-on-after-a-breach), so that a known "
              "defect does not hide what follows."},
+    {"continue_at", &message_kinds, AT(continue_at),
+     .text = "Limits `continue_after` to the failures in which a node sends or "
+             "handles one of these kinds of message. `other` also stands for "
+             "a step without a message."},
     {"machine_version", &scenario__count, AT(machine_version), .min = 1,
      .max = UINT32_MAX, .default_text = "",
      .text = "For a Raft behind a kit: the version of the simulated machine "

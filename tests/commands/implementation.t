@@ -114,10 +114,12 @@ A user who gives another node has chosen it.
   Note: shrunk.json was shrunk with --node 'touch ran', but this is a run of raftsim's built-in library.
   To use the implementation that failed: raftsim run shrunk.json --node 'touch ran'
   2 of 2 runs as expected (raftsim's built-in library)
-  $ raftsim merge a.json | tail -n 3
+  PASSED: 2 runs (raftsim's built-in library)
+  $ raftsim merge a.json | tail -n 4
   Note: shrunk.json was shrunk with --node 'touch ran', but this is a run of raftsim's built-in library.
   To use the implementation that failed: raftsim run shrunk.json --node 'touch ran'
   2 of 2 runs as expected (raftsim's built-in library)
+  PASSED: 2 runs (raftsim's built-in library)
   $ raftsim explain shrunk.json --seed 5 | tail -n 3
   Nothing to explain: the run is as expected. (raftsim's built-in library)
   Note: shrunk.json was shrunk with --node 'touch ran', but this is a run of raftsim's built-in library.

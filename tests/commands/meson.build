@@ -28,6 +28,13 @@ test('transcripts_long', cram,
   timeout: 0,
 )
 
+if libdw.found() and host_machine.cpu_family() == 'x86_64' and not sanitizes
+  test('pairs_of_defects', python, args: [files('pairs_of_defects.py'), raftsim],
+    suite: ['commands', 'slower'],
+    timeout: 600,
+  )
+endif
+
 # The correct Raft with threads passes five seeds of each topic, and the swarms.
 test('python_kit', raftsim,
   args: ['test', '--node', files('../python/threaded.py'), '--runs', '80', '--rules',

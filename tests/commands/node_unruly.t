@@ -16,6 +16,7 @@ An adapter that prints, crashes, hangs, leaks or has a sanitizer, in each comman
   $ with run s.json --trace - -q | sed '$d' | cmp - quiet
   $ with sweep s.json --seeds 1..30 -q
   30 of 30 runs as expected (--node ./u.so)
+  PASSED: 30 runs (--node ./u.so)
   $ with run s.json --double-check 1 -q
   1 of 1 scenario as expected (--node ./u.so)
 
@@ -252,6 +253,7 @@ A node is not accused of what it does without memory, or of the leaks of earlier
   [2]
   $ UNRULY=leak with sweep s.json --seeds 1..12 --max-memory 256MiB -q
   12 of 12 runs as expected (--node ./u.so)
+  PASSED: 12 runs (--node ./u.so)
 
 It is accused of asking for an absurd size.
 

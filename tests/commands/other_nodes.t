@@ -33,6 +33,7 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
       not tested, because the node lacks them: pre_vote, check_quorum
   s.json: waived by --allow: exactly_once.logged_without_request, in 30 runs, first with seed 1
   30 of 30 runs as expected (--node ../build/tests/variants/logged-twice.so)
+  PASSED: 30 runs (--node ../build/tests/variants/logged-twice.so)
   $ raftsim merge r.json | pick waived
   s.json: waived by --allow: exactly_once.logged_without_request, in 30 runs, first with seed 1
 
@@ -79,6 +80,7 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
   virtual time 504 leaders 2 elected, highest term 2 commits 5 AS EXPECTED
   $ raftsim sweep - --election-timeout 1500ms --max-virtual-time 20s --seeds 1..1 -q <s.json
   1 of 1 run as expected (raftsim's built-in library)
+  PASSED: 1 run (raftsim's built-in library)
   $ refused raftsim run s.json --election-timeout 2h
   raftsim: --election-timeout '2h': expected a duration from 1ms to 1h, such as 1.5s
 

@@ -83,6 +83,7 @@ Another crash is not the same check.
   corpus, one-1.json: outdated: it no longer repeats because raftsim has changed, and 'raftsim replay' searches for it; it was: node 1: the program crashed: KeyError
   corpus: 1 kept failure replayed: 1 outdated; 1 of them fails
   to replay the first that fails: raftsim replay f/one-1.json
+  FAILED: a failure of the corpus is not fixed (--node ./picky)
   [1]
   $ members state end <r.json; pick -o '<failure type="[a-z]*"' <r.xml
   "state":"outdated"

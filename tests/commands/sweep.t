@@ -65,9 +65,11 @@
   good.json: 60 of 60 seeds as expected (1 to 60)
       clean: 95% sure that fewer than 3 in 60 seeds fail
   60 of 60 runs as expected (raftsim's built-in library)
+  PASSED: 60 runs (raftsim's built-in library)
   $ sweep good.json --seeds 7..7
   good.json: 1 of 1 seeds as expected (7)
   1 of 1 run as expected (raftsim's built-in library)
+  PASSED: 1 run (raftsim's built-in library)
   $ sweep good.json some.json --seeds 1..100 | tee out | sed '/, seed /d'
   good.json: 100 of 100 seeds as expected (1 to 100)
       clean: 95% sure that fewer than 3 in 100 seeds fail
@@ -76,6 +78,7 @@
   To reproduce the first failure: raftsim run some.json --seed 14
   Failures are saved in raftsim-failures.
   To explain the first failure: raftsim explain raftsim-failures/some-14.json
+  FAILED: 8 of 200 runs (raftsim's built-in library)
   [1]
   $ grep -c 'some.json, seed [0-9]*: /expect/commits_at_least: expected at least 43 commits, saw' out
   8
@@ -181,6 +184,7 @@ Deaths are alike, too.
   s/a.json: 2 of 2 seeds as expected (1 to 2)
   s/b.json: 2 of 2 seeds as expected (1 to 2)
   4 of 4 runs as expected (raftsim's built-in library)
+  PASSED: 4 runs (raftsim's built-in library)
 
 Not everything below /dev is a stream.
 
@@ -192,6 +196,7 @@ Not everything below /dev is a stream.
 
   $ raftsim sweep good.json --seeds 1..60 --quiet
   60 of 60 runs as expected (raftsim's built-in library)
+  PASSED: 60 runs (raftsim's built-in library)
   $ raftsim sweep some.json good.json --seeds 1..25 -q 2>&1 | pick -A 1 'as expected'
   48 of 50 runs as expected (raftsim's built-in library)
   To reproduce the first failure: raftsim run some.json --seed 14

@@ -32,6 +32,7 @@ static const struct exemption {
     {"needs_timing", "It describes the run of a shrunk file."},
     {"compose", "The command replaces such a file by a scenario."},
     {"continue_after", "It is for a Raft with a known defect."},
+    {"continue_at", "It is for a Raft with a known defect."},
     {"machine_version", "It is for the files of older versions."},
     {"workload.full_size", "It is for the few runs of `test` about size."},
     {"workload.stop_after", "It is for the few runs of `test` about size."},

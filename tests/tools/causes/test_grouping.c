@@ -28,6 +28,7 @@ struct finding_spec {
     const char *function; /* The guilty one, or NULL. */
     enum sim_stall_kind stall;
     uint64_t runs;
+    uint64_t line; /* Of the guilty statement; 0: each finding has its own. */
     bool is_allowed, is_known;
 };
 
@@ -37,9 +38,11 @@ struct row {
     const char *causes; /* for each finding, the first one with its cause */
 };
 
-static struct finding finding_of(const struct finding_spec *spec)
+static struct finding finding_of(const struct finding_spec *spec, size_t number)
 {
-    struct diagnosis_frame frame = {"a.c", spec->function, .line = 1};
+    struct diagnosis_frame frame = {"a.c", spec->function,
+                                    .line = spec->line > 0 ? spec->line
+                                                           : number + 1};
     const struct diagnosis diagnosis = {
         .node = 1,
         .rule = spec->rule,
@@ -65,7 +68,7 @@ static void expect_row(const struct row *row)
     char causes[MAX_FINDINGS + 1] = "";
     for (size_t i = 0; row->causes[i] != '\0'; i++) {
         SIM_PUSH(findings.items, findings.count, findings.capacity,
-                 finding_of(&row->findings[i]));
+                 finding_of(&row->findings[i], i));
     }
     findings_group(&findings);
     for (size_t i = 0; i < findings.count; i++) {
@@ -84,7 +87,10 @@ Test(causes, findings_are_grouped_by_rule_function_and_harm)
         {"two functions, although rule and harm are the same",
          {{UNSAFE, "a", .function = "f"}, {UNSAFE, "a", .function = "g"}},
          "01"},
-        {"a setter serves two defects",
+        {"one statement breaks two rules",
+         {{UNSAFE, "a", "f", .line = 7}, {ALSO_UNSAFE, "b", "f", .line = 7}},
+         "00"},
+        {"two statements of one function break two rules",
          {{UNSAFE, "a", .function = "f"}, {UNSAFE, "b", .function = "f"}},
          "01"},
         {"one rule", {{UNSAFE, .rule = "a"}, {ALSO_UNSAFE, .rule = "a"}}, "00"},

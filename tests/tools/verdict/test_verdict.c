@@ -59,6 +59,7 @@ static void expect_text(void (*add)(struct sim_text *,
 {
     struct sim_text text = {0};
     sim_text_put(&text, "");
+    test_decide(&test.verdict, NULL);
     add(&text, &test.verdict);
     cr_expect_str_eq(text.bytes, wanted, "%s", text.bytes);
     free(text.bytes);
@@ -66,16 +67,19 @@ static void expect_text(void (*add)(struct sim_text *,
 
 static void expect_undecided(enum test_undecided_reason reason)
 {
+    test_decide(&test.verdict, NULL);
     cr_expect_eq(test_why_undecided(&test.verdict), reason);
-    cr_expect_eq(test_verdict_exit_code(&test.verdict),
+    cr_expect_eq(test.verdict.decision.exit_code,
                  reason == TEST_DECIDED ? EXIT_AS_EXPECTED : EXIT_UNEXPECTED);
 }
 
 /* Writes the report of `test`, and reads it into `other_test`. */
 static struct test_verdict *read_back(void)
 {
+    test_decide(&test.verdict, NULL);
     char *json = test_verdict_json(&test.verdict);
     cr_assert(test_verdict_parse(&other_test.verdict, "r", json, strlen(json)));
+    test_decide(&other_test.verdict, NULL);
     char *again = test_verdict_json(&other_test.verdict);
     cr_expect_str_eq(again, json);
     free(again);
@@ -130,8 +134,9 @@ Test(verdict, a_deviation_passes_after_its_follow_up_and_without_rules)
     expect_undecided(TEST_FOLLOW_UP_UNFINISHED);
     cr_expect_eq(test_why_undecided(read_back()), TEST_FOLLOW_UP_UNFINISHED);
     verdict->rules = true;
+    test_decide(verdict, NULL);
     cr_expect_eq(test_n_failing_causes(verdict), 1);
-    cr_expect_eq(test_verdict_exit_code(verdict), EXIT_UNEXPECTED);
+    cr_expect_eq(verdict->decision.exit_code, EXIT_UNEXPECTED);
 }
 
 /* A run may break a second rule behind the first, and only its own shard knows

@@ -28,12 +28,20 @@ struct baseline_entry {
     char *headline, *repeat, *note; /* Owned, and never NULL. */
     struct baseline_check *checks;
     size_t n_checks, checks_capacity;
+    struct stored_run run;
+    /* Its identity has fewer parts, so it covers more, until an update replaces
+     * it. */
+    bool is_of_format_1;
+    /* What `run` has shown in this build, if it has repeated. Not in the file.
+     */
+    struct identity present_identity;
 };
 
 struct baseline {
     const char *path; /* The value of --baseline, or NULL without one. */
     bool updates;     /* Whether --update-baseline was given. */
 
+    uint64_t version;          /* Of the file's format; 0 without a file. */
     char *schema;              /* The user's "$schema", or NULL. */
     struct baseline_runs runs; /* All runs of each topic's last update. */
     struct strvec broken_rules;
@@ -55,8 +63,7 @@ bool baseline_load(struct baseline *baseline, const char *command,
 /* Sorts and writes it. Returns false after printing why not. */
 bool baseline_write(struct baseline *baseline);
 
-/* Returns the entry with this identity, or else the first that it fits; or
- * NULL. */
+/* Returns the entry with this identity, but none of format 1; or NULL. */
 struct baseline_entry *baseline_find(const struct baseline *baseline,
                                      const struct identity *identity);
 
@@ -75,33 +82,51 @@ uint64_t baseline_runs_of(const struct baseline_runs *runs, const char *topic);
 void baseline_set_runs(struct baseline_runs *runs, const char *topic,
                        uint64_t count);
 
+void baseline_entry_free(struct baseline_entry *entry);
+
 void baseline_clear(struct baseline *baseline);
 
 /* --- what it accepts (baseline.c) ----------------------------------------- */
 
-/* Sets the standing of the finding of a single run, as far as that shows
- * without its function and rates. `earlier` has those of the runs so far.
- * During an update, each is known. It does nothing without a baseline, or if
- * --allow waives the finding. */
-void baseline_consult(const struct baseline *baseline,
-                      const struct findings *earlier, struct finding *finding);
+/* Returns whether it has runs of any topic. */
+bool baseline_check_has_runs(const struct baseline_check *check);
 
-/* Only sets its `broken_rules`, for a breach that does not fail the test. */
-void baseline_note_rules(const struct baseline *baseline,
-                         struct finding *finding);
+/* Returns whether it may lack the later breaches in some runs, of which format
+ * 1 has only the first for each check. */
+bool baseline_lacks_later_breaches(const struct baseline *baseline);
 
-/* Returns whether the rate in these strata has risen beyond chance. */
-bool baseline_has_risen(const struct rates_stratum *strata, size_t count);
+/* Returns whether the entry is about the finding's cause, whatever its check.
+ */
+bool baseline_covers(const struct baseline_entry *entry,
+                     const struct finding *finding);
 
-/* Replaces the counts of the topics that had runs, and adds the broken rules.
- * Each finding with a standing has to have an entry. */
-void baseline_recount(struct baseline *baseline,
-                      const struct findings *findings,
-                      const struct topic_list *topics);
+/* Returns the identity of the entry that has been renamed to this one, or else
+ * an empty one. */
+struct identity baseline_former_identity(const struct baseline *baseline,
+                                         const struct identity *identity);
 
-/* Decides each standing from all runs, and sorts the findings. With `is_whole`
- * they are not just a shard's, and it notes the entries that did not occur. */
-void baseline_judge(const struct baseline *baseline, struct findings *findings,
-                    const struct topic_list *topics, bool is_whole);
+/* Returns STANDING_KNOWN, STANDING_NEW or STANDING_NEW_HARM. */
+enum finding_standing baseline_standing(const struct baseline *baseline,
+                                        const struct finding *finding);
+
+/* Sets the `rates` of a known finding, and returns its standing by them. */
+enum finding_standing baseline_judge_rate(const struct baseline *baseline,
+                                          const struct findings *findings,
+                                          const struct topic_list *topics,
+                                          struct finding *finding);
+
+/* Notes in the findings what explains the verdict, and does not change it. With
+ * `is_whole` they are not just a shard's, so it also notes the entries that are
+ * gone. */
+void baseline_remark(const struct baseline *baseline, struct findings *findings,
+                     const struct topic_list *topics, bool is_whole);
+
+/* --- its update (baseline_update.c) --------------------------------------- */
+
+/* Reads the file again, adds the findings and writes it, under a lock. A new
+ * entry gets its example's `repro_command`. Returns false after printing why
+ * not. */
+bool baseline_update(struct baseline *baseline, const struct findings *findings,
+                     const struct topic_list *topics);
 
 #endif

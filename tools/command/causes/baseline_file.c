@@ -20,7 +20,7 @@
 #include "tools/command/cli/output.h"
 
 #define FORMAT "raftsim baseline"
-#define FORMAT_VERSION 1u
+#define FORMAT_VERSION 2u
 
 const struct option_row baseline_rows[] = {
     {.name = "baseline",
@@ -37,18 +37,24 @@ const struct option_row baseline_rows[] = {
     {0},
 };
 
+static struct baseline_entry *find_in_format(const struct baseline *baseline,
+                                             const struct identity *identity,
+                                             bool is_of_format_1)
+{
+    for (size_t i = 0; i < baseline->n_entries; i++) {
+        struct baseline_entry *entry = &baseline->entries[i];
+        if (entry->is_of_format_1 == is_of_format_1 &&
+            identity_compare(identity, &entry->identity) == 0) {
+            return entry;
+        }
+    }
+    return NULL;
+}
+
 struct baseline_entry *baseline_find(const struct baseline *baseline,
                                      const struct identity *identity)
 {
-    struct baseline_entry *found = NULL;
-    for (size_t i = baseline->n_entries; i-- > 0;) {
-        struct baseline_entry *entry = &baseline->entries[i];
-        if (identity_compare(identity, &entry->identity) == 0) {
-            return entry;
-        }
-        found = identity_fits(identity, &entry->identity) ? entry : found;
-    }
-    return found;
+    return find_in_format(baseline, identity, false);
 }
 
 struct baseline_entry *baseline_add(struct baseline *baseline,
@@ -106,16 +112,22 @@ void baseline_set_runs(struct baseline_runs *runs, const char *topic,
     }
 }
 
+void baseline_entry_free(struct baseline_entry *entry)
+{
+    free(entry->headline);
+    free(entry->repeat);
+    free(entry->note);
+    for (size_t i = 0; i < entry->n_checks; i++) {
+        free(entry->checks[i].runs.items);
+    }
+    free(entry->checks);
+    stored_run_free(&entry->run);
+}
+
 void baseline_clear(struct baseline *baseline)
 {
     for (size_t i = 0; i < baseline->n_entries; i++) {
-        free(baseline->entries[i].headline);
-        free(baseline->entries[i].repeat);
-        free(baseline->entries[i].note);
-        for (size_t k = 0; k < baseline->entries[i].n_checks; k++) {
-            free(baseline->entries[i].checks[k].runs.items);
-        }
-        free(baseline->entries[i].checks);
+        baseline_entry_free(&baseline->entries[i]);
     }
     free(baseline->runs.items);
     free(baseline->entries);
@@ -149,6 +161,16 @@ static const struct member entry_members[] = {
     {"ambiguous", cJSON_IsBool, "true or false", false},
     {"repeat", cJSON_IsString, "a string", false},
     {"checks", cJSON_IsObject, "an object", true},
+    {"format_1", cJSON_IsBool, "true or false", false},
+    {"run", cJSON_IsObject, "an object", false},
+    {0},
+};
+
+static const struct member run_members[] = {
+    {"seed", cJSON_IsString, "a string", true},
+    {"fingerprint", cJSON_IsString, "a string", true},
+    {"statement", cJSON_IsString, "a string", false},
+    {"scenario", cJSON_IsString, "a string", true},
     {0},
 };
 
@@ -210,6 +232,21 @@ static bool read_runs(const struct baseline *baseline, const char *pointer,
     return true;
 }
 
+static bool read_stored_run(const struct baseline *baseline,
+                            const char *pointer, const cJSON *entry,
+                            struct stored_run *run)
+{
+    const cJSON *object = json_member(entry, "run");
+    if (object == NULL) {
+        return true;
+    }
+    return check_members(baseline, sim_phrase("%s/run", pointer).text, object,
+                         run_members) &&
+           (field_rows_read(object, stored_run_fields, run) ||
+            refuse(baseline, pointer, "run",
+                   "not a run that raftsim wrote; restore it, or remove it"));
+}
+
 static bool read_entry(struct baseline *baseline, const cJSON *object)
 {
     const struct sim_phrase pointer =
@@ -218,14 +255,14 @@ static bool read_entry(struct baseline *baseline, const cJSON *object)
     if (!check_members(baseline, pointer.text, object, entry_members)) {
         return false;
     }
-    if (!identity_read(&identity, object)) {
+    if (!identity_read(&identity, json_member(object, "identity"))) {
         return refuse(baseline, pointer.text, "identity",
                       "not an identity that raftsim wrote; restore it, or "
                       "remove the cause");
     }
-    const struct baseline_entry *earlier = baseline_find(baseline, &identity);
-    if (earlier != NULL &&
-        identity_compare(&earlier->identity, &identity) == 0) {
+    bool is_of_format_1 =
+        baseline->version == 1 || cJSON_IsTrue(json_member(object, "format_1"));
+    if (find_in_format(baseline, &identity, is_of_format_1) != NULL) {
         return refuse(baseline, pointer.text, "identity",
                       "an earlier cause has it too; remove one of them");
     }
@@ -234,6 +271,11 @@ static bool read_entry(struct baseline *baseline, const cJSON *object)
         baseline_add(baseline, &identity, json_text(object, "headline"),
                      json_text_or_empty(object, "repeat"),
                      json_text_or_empty(object, "note"));
+    entry->is_of_format_1 = is_of_format_1;
+    if (!read_stored_run(baseline, pointer.text, object, &entry->run)) {
+        return false;
+    }
+
     const struct sim_phrase checks = sim_phrase("%s/checks", pointer.text);
     JSON_FOR_EACH (item, json_member(object, "checks")) {
         if (!cJSON_IsObject(item)) {
@@ -251,18 +293,17 @@ static bool read_entry(struct baseline *baseline, const cJSON *object)
 
 static bool read_file(struct baseline *baseline, const cJSON *object)
 {
-    uint64_t version = 0;
     if (strcmp(json_text_or_empty(object, "format"), FORMAT) != 0) {
         return complain(
             "%s: not a baseline, because its \"format\" is not \"" FORMAT "\"",
             baseline->path);
     }
-    if (!json_number(json_member(object, "version"), &version) ||
-        version != FORMAT_VERSION) {
-        return refuse(
-            baseline, "", "version",
-            sim_phrase("this raftsim reads only version %u", FORMAT_VERSION)
-                .text);
+    if (!json_number(json_member(object, "version"), &baseline->version) ||
+        baseline->version < 1 || baseline->version > FORMAT_VERSION) {
+        return refuse(baseline, "", "version",
+                      sim_phrase("this raftsim reads only versions 1 to %u",
+                                 FORMAT_VERSION)
+                          .text);
     }
     if (!check_members(baseline, "", object, file_members) ||
         !read_runs(baseline, "/runs", json_member(object, "runs"),
@@ -326,7 +367,8 @@ static int compare_entries(const void *first, const void *second)
 {
     const struct baseline_entry *a = first;
     const struct baseline_entry *b = second;
-    return identity_compare(&a->identity, &b->identity);
+    int order = identity_compare(&a->identity, &b->identity);
+    return order != 0 ? order : a->is_of_format_1 - b->is_of_format_1;
 }
 
 static int compare_checks(const void *first, const void *second)
@@ -353,7 +395,8 @@ static void put_entry(struct sim_json_writer *json,
     sim_json_open_object(json, NULL);
     sim_json_put_text(json, "headline", entry->headline);
     sim_json_put_text(json, "note", entry->note);
-    identity_put(json, &entry->identity);
+    identity_put(json, "identity", &entry->identity);
+    json_put_if_true(json, "format_1", entry->is_of_format_1);
     json_put_if_true(json, "ambiguous",
                      identity_is_ambiguous(&entry->identity));
     json_put_if_any(json, "repeat", entry->repeat);
@@ -365,6 +408,9 @@ static void put_entry(struct sim_json_writer *json,
         put_runs(json, entry->checks[i].name, &entry->checks[i].runs);
     }
     sim_json_close_object(json);
+    if (entry->run.scenario != NULL) {
+        field_rows_put_object(json, "run", stored_run_fields, &entry->run);
+    }
     sim_json_close_object(json);
 }
 

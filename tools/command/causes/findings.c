@@ -5,17 +5,13 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/check/checker.h"
-
-/* A finding keeps its first few runs as samples. After those, it keeps only the
- * 8th, the 16th and so on, so that tracing them costs little in a long test. */
-#define FIRST_SAMPLES 4u
 
 const struct test_label test_labels[TEST_RESULTS] = {
     [TEST_NOT_TESTED] = {"not_tested", "not tested", TERMINAL_PLAIN},
     [TEST_PASSED] = {"passed", "passed", TERMINAL_GOOD},
     [TEST_ALLOWED] = {"allowed", "allowed", TERMINAL_CAUTION},
     [TEST_KNOWN] = {"known", "known", TERMINAL_CAUTION},
+    [TEST_OLD] = {"old", "old", TERMINAL_CAUTION},
     [TEST_DEVIATES] = {"deviates", "deviates", TERMINAL_CAUTION},
     [TEST_UNDECIDED] = {"undecided", "undecided", TERMINAL_CAUTION},
     [TEST_BROKEN] = {"broken", "BROKEN", TERMINAL_BAD},
@@ -34,7 +30,7 @@ enum test_result test_result_of(const struct failure *failure)
     if (failure->type != FAILURE_VIOLATION) {
         return failure->rule[0] != '\0' ? TEST_DEVIATES : TEST_BROKEN;
     }
-    if (strcmp(failure->what, sim_property_name(SIM_PROGRESS)) == 0) {
+    if (failure_is_stall(failure)) {
         return TEST_STALLS;
     }
     return strcmp(failure->what, "settings_obeyed") == 0 ? TEST_DISOBEYS
@@ -44,14 +40,13 @@ enum test_result test_result_of(const struct failure *failure)
 bool finding_is_known(const struct finding *finding)
 {
     return finding->standing == STANDING_KNOWN ||
-           finding->standing == STANDING_OTHER_CHECK ||
-           finding->standing == STANDING_ALIKE;
+           finding->standing == STANDING_OLD;
 }
 
 enum test_result finding_shown_result(const struct finding *finding)
 {
     if (finding_is_known(finding)) {
-        return TEST_KNOWN;
+        return finding->standing == STANDING_OLD ? TEST_OLD : TEST_KNOWN;
     }
     return finding->is_allowed ? TEST_ALLOWED : finding->result;
 }
@@ -131,7 +126,7 @@ struct finding finding_of_run(const struct failed_run *run,
 bool finding_ends_runs(const struct finding *finding)
 {
     return finding->result != TEST_DEVIATES &&
-           !finding->example.run.is_survived;
+           failed_run_ends_early(&finding->example.run);
 }
 
 uint64_t finding_runs(const struct finding *finding)
@@ -162,8 +157,23 @@ bool finding_is_same_harm(const struct finding *a, const struct finding *b)
            a->example.run.stall == b->example.run.stall;
 }
 
+struct stored_run stored_run_copy(const struct stored_run *run)
+{
+    struct stored_run copy = *run;
+    copy.scenario = run->scenario != NULL ? sim_strdup(run->scenario) : NULL;
+    copy.statement = run->statement != NULL ? sim_strdup(run->statement) : NULL;
+    return copy;
+}
+
+void stored_run_free(struct stored_run *run)
+{
+    free(run->scenario);
+    free(run->statement);
+}
+
 void finding_example_free(struct finding_example *example)
 {
+    stored_run_free(&example->stored);
     free(example->scenario);
     failed_run_free(&example->run);
     free(example->text);
@@ -176,10 +186,6 @@ void finding_example_free(struct finding_example *example)
 
 static void free_finding(struct finding *finding)
 {
-    for (size_t i = 0; i < finding->n_samples; i++) {
-        finding_example_free(&finding->samples[i]);
-    }
-    free(finding->samples);
     free(finding->runs);
     free(finding->follow_up.harm);
     strvec_free(&finding->broken_rules);
@@ -194,7 +200,7 @@ static int compare_numbers(uint64_t a, uint64_t b)
     return (a > b) - (a < b);
 }
 
-static int compare_examples(const struct finding_example *a,
+int finding_example_compare(const struct finding_example *a,
                             const struct finding_example *b)
 {
     if (a->topic != b->topic) {
@@ -209,18 +215,36 @@ static int compare_examples(const struct finding_example *a,
     if (a->run.seed != b->run.seed) {
         return compare_numbers(a->run.seed, b->run.seed);
     }
-    return compare_numbers(a->run.continue_after, b->run.continue_after);
+    return compare_numbers(a->run.continuation.checks,
+                           b->run.continuation.checks);
+}
+
+/* Returns whether the two have all in common that a judgement reads of a run,
+ * so that neither is excused by the other's evidence. */
+static bool has_same_evidence(const struct finding *a, const struct finding *b)
+{
+    const struct failed_run *first = &a->example.run;
+    const struct failed_run *second = &b->example.run;
+    return identity_compare(&a->identity, &b->identity) == 0 &&
+           strvec_equal(&a->broken_rules, &b->broken_rules) &&
+           a->example.diagnosis.is_untraced ==
+               b->example.diagnosis.is_untraced &&
+           first->is_survived == second->is_survived &&
+           first->examined.is_done == second->examined.is_done &&
+           first->examined.comparison == second->examined.comparison;
 }
 
 /* Compares the first broken rules too, because two defects can fail alike. */
 static bool is_same_finding(const struct finding *a, const struct finding *b)
 {
-    return finding_is_same_harm(a, b) &&
-           strcmp(a->first_rule, b->first_rule) == 0 &&
-           (identity_fits(&a->identity, &b->identity) ||
-            identity_fits(&b->identity, &a->identity)) &&
-           (a->standing == STANDING_NONE ||
-            strvec_equal(&a->broken_rules, &b->broken_rules));
+    if (!finding_is_same_harm(a, b) ||
+        strcmp(a->first_rule, b->first_rule) != 0 ||
+        a->may_be_old != b->may_be_old) {
+        return false;
+    }
+    return a->may_be_old ? has_same_evidence(a, b)
+                         : identity_fits(&a->identity, &b->identity) ||
+                               identity_fits(&b->identity, &a->identity);
 }
 
 static void join_broken_rules(struct strvec *rules, const struct strvec *more)
@@ -244,31 +268,6 @@ static void join_follow_ups(struct test_follow_up *follow_up,
     }
 }
 
-bool finding_handles_same_message(const struct finding_example *a,
-                                  const struct finding_example *b)
-{
-    const char *first = a->diagnosis.message;
-    const char *second = b->diagnosis.message;
-    return first == NULL || second == NULL ? first == second
-                                           : strcmp(first, second) == 0;
-}
-
-/* Returns whether to keep the finding's latest run, `run`, as a sample. Another
- * kind of message is likely to have been handled by another function. */
-static bool wants_sample(const struct finding *finding,
-                         const struct finding_example *run)
-{
-    if (finding->standing == STANDING_NONE || finding->is_traced) {
-        return false;
-    }
-    bool is_new = !finding_handles_same_message(run, &finding->example);
-    for (size_t i = 0; i < finding->n_samples && is_new; i++) {
-        is_new = !finding_handles_same_message(run, &finding->samples[i]);
-    }
-    uint64_t runs = finding_runs(finding);
-    return is_new || runs <= FIRST_SAMPLES || (runs & (runs - 1)) == 0;
-}
-
 static void join(struct finding *there, struct finding *finding)
 {
     assert(there->n_topics == finding->n_topics);
@@ -277,26 +276,19 @@ static void join(struct finding *there, struct finding *finding)
     }
     join_follow_ups(&there->follow_up, &finding->follow_up);
     join_broken_rules(&there->broken_rules, &finding->broken_rules);
-    if (there->standing == STANDING_ALIKE &&
-        finding->standing == STANDING_NEW) {
-        there->standing = STANDING_NEW;
-        there->is_allowed = false;
-    }
+    there->other.runs_only_here += finding->other.runs_only_here;
+    there->other.is_searched |= finding->other.is_searched;
+    there->other.is_found |= finding->other.is_found;
     if (identity_fits(&there->identity, &finding->identity)) {
         there->identity = finding->identity;
     }
 
     struct finding_example other = finding->example;
-    if (compare_examples(&other, &there->example) < 0) {
+    if (finding_example_compare(&other, &there->example) < 0) {
         other = there->example;
         there->example = finding->example;
     }
     finding->example = other;
-    if (wants_sample(there, &other)) {
-        SIM_PUSH(there->samples, there->n_samples, there->samples_capacity,
-                 other);
-        finding->example = (struct finding_example){.scenario = NULL};
-    }
     free_finding(finding);
 }
 
@@ -317,6 +309,8 @@ void findings_merge(struct findings *findings, struct findings *other)
         findings_add(findings, other->items[i]);
     }
     other->count = 0;
+    findings->single_node_runs += other->single_node_runs;
+    other_build_merge(&findings->other, &other->other);
     findings_sort(findings);
 }
 
@@ -325,6 +319,9 @@ static int compare_findings(const void *first, const void *second)
 {
     const struct finding *a = first;
     const struct finding *b = second;
+    if (a->fails != b->fails) {
+        return a->fails ? -1 : 1;
+    }
     if (a->is_allowed != b->is_allowed) {
         return compare_numbers(a->is_allowed, b->is_allowed);
     }
@@ -335,7 +332,13 @@ static int compare_findings(const void *first, const void *second)
     if (a->result != b->result) {
         return compare_numbers(b->result, a->result);
     }
-    return compare_examples(&a->example, &b->example);
+    /* The step that a commit has changed tells more than its later harm. */
+    if (a->example.run.examined.comparison !=
+        b->example.run.examined.comparison) {
+        return compare_numbers(a->example.run.examined.comparison,
+                               b->example.run.examined.comparison);
+    }
+    return finding_example_compare(&a->example, &b->example);
 }
 
 void findings_sort(struct findings *findings)
@@ -349,6 +352,17 @@ bool findings_is_cause(const struct findings *findings,
                        const struct finding *finding)
 {
     return &findings->items[finding->cause] == finding;
+}
+
+size_t findings_n_failing_causes(const struct findings *findings)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < findings->count; i++) {
+        const struct finding *finding = &findings->items[i];
+        assert(!finding->fails || findings->items[finding->cause].fails);
+        count += finding->fails && finding->cause == i;
+    }
+    return count;
 }
 
 uint64_t findings_known_runs(const struct findings *findings, uint32_t topic)
@@ -369,6 +383,7 @@ void findings_clear(struct findings *findings)
         free_finding(&findings->items[i]);
     }
     free(findings->items);
+    other_build_clear(&findings->other);
     strvec_free(&findings->absent_causes);
     *findings = (struct findings){.items = NULL};
 }

@@ -10,6 +10,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "tools/command/causes/other_build.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
@@ -24,6 +25,7 @@ enum test_result {
     TEST_PASSED,
     TEST_ALLOWED,  /* --allow waives all findings of the topic. */
     TEST_KNOWN,    /* The baseline accepts those that are not waived. */
+    TEST_OLD,      /* The other build has those too. */
     TEST_DEVIATES, /* A rule was broken, and no harm followed. */
     /* A flood of messages ended a run, and is not proved to be a stall. */
     TEST_UNDECIDED,
@@ -48,6 +50,15 @@ struct test_shrinking {
     bool needs_timing;   /* Whether the nodes' random numbers may matter. */
 };
 
+/* All that repeats a failed run without another file. It owns its texts. */
+struct stored_run {
+    char *scenario; /* With all options written into it; NULL if none is stored.
+                     */
+    uint64_t seed;
+    uint64_t fingerprint; /* See failed_run_fingerprint(). */
+    char *statement;      /* The source of the guilty one, or NULL. */
+};
+
 /* An example is the run that stands for a finding: the shortest one of the
  * easiest scenario. It owns its texts, which are NULL if they are unknown. */
 struct finding_example {
@@ -61,6 +72,7 @@ struct finding_example {
     char *shrunk, *page; /* Paths of the shrunk scenario and its web page. */
     struct diagnosis diagnosis; /* The Raft's mistake, and its source lines. */
     struct test_shrinking shrinking;
+    struct stored_run stored; /* For an entry of a baseline. */
     const char *file;       /* Borrowed path, if a changed scenario was run. */
     bool is_on_new_cluster; /* Whether it is an attack that starts afresh. */
 };
@@ -72,17 +84,26 @@ struct test_follow_up {
     char *harm;    /* Owned name of the check that an attack failed, or NULL. */
 };
 
-/* What a baseline says of a finding. */
+/* Whether a finding is old. Only KNOWN and OLD are accepted. */
 enum finding_standing {
-    STANDING_NONE,        /* There is no baseline, or it is not asked. */
-    STANDING_KNOWN,       /* It is accepted. */
-    STANDING_OTHER_CHECK, /* It is accepted, but its entry lacks this check. */
-    STANDING_ALIKE,       /* It lacks an entry, but one run may be chance. */
-    STANDING_NEW,         /* Its cause has no entry. */
-    STANDING_NEW_RULE,    /* Its runs break a rule that was kept before. */
-    STANDING_NEW_HARM,    /* Its cause was a harmless breach before. */
-    STANDING_RISEN,       /* Its rate has risen beyond chance. */
-    STANDING_NO_RATE,     /* It is ambiguous, and has no rate to compare. */
+    STANDING_NONE,     /* There is nothing to compare it with, or no need. */
+    STANDING_KNOWN,    /* The baseline has it. */
+    STANDING_OLD,      /* The other build has it. */
+    STANDING_NEW,      /* Neither has its cause. */
+    STANDING_NEW_RULE, /* Its runs break a rule that was kept before. */
+    STANDING_NEW_HARM, /* Its cause did not fail this check before. */
+    STANDING_RISEN,    /* Its rate has risen beyond chance. */
+    STANDING_NO_RATE,  /* It is ambiguous, and has no rate to compare. */
+    STANDING_OPEN,     /* The runs that would tell have not been made. */
+};
+
+/* The evidence on a finding whose runs are not identical in the other build. */
+struct finding_in_other {
+    uint64_t signature; /* See identity_signature(); 0 for any other finding. */
+    uint64_t runs_only_here; /* Those that the other build has finished without
+                                it. */
+    bool is_searched; /* The search for its cause in that build is over. */
+    bool is_found;
 };
 
 /* All runs that failed in the same way. */
@@ -100,16 +121,21 @@ struct finding {
     struct identity identity; /* With the function of its example, if known. */
     bool is_traced;           /* Whether that function was looked for. */
 
-    /* The rest is zero unless a baseline is asked about it. */
-    /* The rules that each run broke, sorted. Without a standing, it has those
+    /* These are zero without a baseline or another build. */
+    bool may_be_old; /* It fails unless it is old, so its runs were examined. */
+    /* The rules that each run broke, sorted. Without `may_be_old`, it has those
      * that any of them broke. */
     struct strvec broken_rules;
-    /* Those of them that the baseline lacks, and that no new cause has. */
-    struct strvec new_rules;
-    /* A few more of its runs, which may have another guilty function. */
-    struct finding_example *samples;
-    size_t n_samples, samples_capacity;
+    struct identity former_identity; /* In the baseline, if it was renamed. */
+    struct identity
+        nearest; /* An old cause that differs at most in its place. */
+    struct finding_in_other other;
+
+    /* The rest is its judgement, which only decision.h makes. */
+    bool fails;
     enum finding_standing standing;
+    struct strvec
+        new_rules; /* Those of its broken rules that were kept before. */
     struct rates_stratum rates; /* Of its cause and check: then, and now. */
     /* Its runs did no harm, and broke only rules that the baseline has. */
     bool is_old_deviation;
@@ -119,7 +145,12 @@ struct finding {
 struct findings {
     struct finding *items; /* The worst first, once sorted. */
     size_t count, capacity;
-    struct strvec absent_causes; /* Headlines of known ones that no run had. */
+
+    /* These are zero without a baseline or another build. */
+    uint64_t single_node_runs; /* Runs of one node that no failure has ended. */
+    struct other_build other;
+    struct strvec absent_causes; /* Headlines of known ones that are gone. */
+    bool relies_on_format_1; /* An entry of that format accepts a finding. */
 };
 
 /* The name of a topic, and the runs that were made of it. */
@@ -146,10 +177,11 @@ struct finding finding_of_run(const struct failed_run *run,
                               const char *scenario, uint32_t topic,
                               uint32_t n_topics);
 
-/* Returns whether the baseline accepts the finding. */
+/* Returns whether the finding is accepted as old. */
 bool finding_is_known(const struct finding *finding);
 
-/* Returns the finding's result, or else TEST_ALLOWED or TEST_KNOWN. */
+/* Returns the finding's result, or else TEST_ALLOWED, TEST_KNOWN or TEST_OLD.
+ */
 enum test_result finding_shown_result(const struct finding *finding);
 
 /* Returns whether its runs ended there, and so tested nothing after it. */
@@ -163,9 +195,12 @@ const char *finding_title(const struct finding *cause);
 /* Returns whether both failed the same check, with the same kind of stall. */
 bool finding_is_same_harm(const struct finding *a, const struct finding *b);
 
-/* Returns whether their guilty steps have handled the same kind of message. */
-bool finding_handles_same_message(const struct finding_example *a,
-                                  const struct finding_example *b);
+/* Orders examples as strcmp() does, the easiest first. */
+int finding_example_compare(const struct finding_example *a,
+                            const struct finding_example *b);
+
+struct stored_run stored_run_copy(const struct stored_run *run);
+void stored_run_free(struct stored_run *run);
 
 void finding_example_free(struct finding_example *example);
 
@@ -188,6 +223,9 @@ void findings_group(struct findings *findings);
 bool findings_is_cause(const struct findings *findings,
                        const struct finding *finding);
 
+/* Returns how many causes fail. It is 0 exactly if no finding does. */
+size_t findings_n_failing_causes(const struct findings *findings);
+
 /* Returns how many runs of a topic ended at a known cause. */
 uint64_t findings_known_runs(const struct findings *findings, uint32_t topic);
 
@@ -196,15 +234,16 @@ void findings_clear(struct findings *findings);
 /* --- in reports (json.c) -------------------------------------------------- */
 
 /* The output of `shrink --json` also has the keys of test_shrinking_fields. */
-extern const struct field test_shrinking_fields[], test_follow_up_fields[];
+extern const struct field test_shrinking_fields[], test_follow_up_fields[],
+    stored_run_fields[];
 
-/* Writes an item of a list. `fails` says whether it fails the command. */
-void finding_put(struct sim_json_writer *json, const struct finding *finding,
-                 const struct topic_list *topics, bool fails);
+/* Writes a report's list "findings", and the members that go with it. */
+void findings_put(struct sim_json_writer *json, const struct findings *findings,
+                  const struct topic_list *topics);
 
-/* Adds the findings of such a list, and sorts them. Returns false if one is
- * damaged. A baseline has to judge them again. */
-bool findings_read(struct findings *findings, const cJSON *list,
+/* Adds the findings of a report, which have to be judged again. Returns false
+ * if they are damaged. */
+bool findings_read(struct findings *findings, const cJSON *report,
                    const struct topic_list *topics);
 
 #endif

@@ -1,7 +1,11 @@
-/* Groups findings by their identities. One that fails, and of which only the
- * symptom is known, is also shown with one that tells more of that symptom. */
+/* Groups findings for the screen, by their guilty statements or else their
+ * rules and functions. No verdict depends on that. One that fails, and of which
+ * only the symptom is known, is also shown with one that tells more of that
+ * symptom. */
+#include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/memory.h"
 #include "sim/check/checks.h"
 #include "tools/command/causes/findings.h"
 
@@ -37,7 +41,7 @@ static const struct finding *best_of(const struct findings *findings,
     const struct finding *found = finding;
     for (size_t i = 0; i < findings->count; i++) {
         const struct finding *other = &findings->items[i];
-        if (other->is_allowed) {
+        if (other->is_allowed || other->fails != finding->fails) {
             continue;
         }
         if (finding_is_same_harm(other, finding) &&
@@ -51,47 +55,92 @@ static const struct finding *best_of(const struct findings *findings,
     return found;
 }
 
-/* Returns the identity, with the first function that is known for it. */
-static const struct identity *full_identity(const struct findings *findings,
-                                            const struct finding *finding)
+/* One defect shows in several ways, and through several callers. So this
+ * returns the identity without those, and with the first function that is known
+ * for it. */
+static struct identity shown_identity(const struct findings *findings,
+                                      const struct finding *finding)
 {
-    for (size_t i = 0; i < findings->count; i++) {
-        const struct identity *other = &findings->items[i].identity;
-        if (identity_fits(&finding->identity, other) &&
-            identity_compare(&finding->identity, other) != 0) {
-            return other;
+    const struct identity own = identity_of_format_1(&finding->identity);
+    for (size_t i = 0;
+         i < findings->count && !identity_has(&own, IDENTITY_FUNCTION); i++) {
+        const struct finding *other = &findings->items[i];
+        const struct identity known = identity_of_format_1(&other->identity);
+        if (other->is_allowed == finding->is_allowed &&
+            identity_has(&known, IDENTITY_FUNCTION) &&
+            identity_is_alike(&own, &known)) {
+            return known;
         }
     }
-    return &finding->identity;
+    return own;
 }
 
-/* A finding that fails is never put under one that is accepted, and those that
- * --allow waives are only named by their checks. */
-static bool has_same_cause(const struct findings *findings,
-                           const struct finding *a, const struct finding *b)
+/* Many crashes end in the same helper, so only their identities tell them
+ * apart. */
+static const struct diagnosis_location *
+guilty_statement(const struct finding *finding)
 {
-    enum test_result shown = finding_shown_result(a);
+    const struct diagnosis_location *location =
+        diagnosis_guilty_location(&finding->example.diagnosis);
+    return location != NULL && location->frames->line > 0 &&
+                   !identity_has(&finding->identity, IDENTITY_CRASH)
+               ? location
+               : NULL;
+}
+
+static bool has_same_statement(const struct finding *a, const struct finding *b)
+{
+    return guilty_statement(a) != NULL && guilty_statement(b) != NULL &&
+           diagnosis_is_same_line(guilty_statement(a), guilty_statement(b), 0);
+}
+
+/* Returns whether to show the finding under `first`. One that fails is never
+ * put under one that does not, and those that
+ * --allow waives are only named by their checks. */
+static bool belongs_under(const struct finding *finding,
+                          const struct finding *first, bool has_same_identity)
+{
+    enum test_result shown = finding_shown_result(first);
     if (shown == TEST_ALLOWED) {
-        return finding_shown_result(b) == shown && finding_is_same_harm(a, b);
+        return finding_shown_result(finding) == shown &&
+               finding_is_same_harm(first, finding);
     }
-    return a->is_allowed == b->is_allowed &&
-           finding_is_known(a) == finding_is_known(b) &&
-           identity_compare(full_identity(findings, a),
-                            full_identity(findings, b)) == 0;
+    /* An old cause that fails only for a new rule would distract from that. */
+    if (finding->standing == STANDING_NEW_RULE &&
+        first->standing == STANDING_NEW && first->fails &&
+        strvec_has(&finding->new_rules, first->identity.parts[IDENTITY_RULE])) {
+        return true;
+    }
+    return (first->fails || !finding->fails) &&
+           first->is_allowed == finding->is_allowed &&
+           finding_is_known(first) == finding_is_known(finding) &&
+           (has_same_identity || has_same_statement(first, finding));
 }
 
 void findings_group(struct findings *findings)
 {
+    struct finding *items = findings->items;
+    struct identity *shown = sim_calloc(findings->count + 1, sizeof *shown);
+    size_t *best = sim_calloc(findings->count + 1, sizeof *best);
     for (size_t i = 0; i < findings->count; i++) {
-        const struct finding *best =
-            best_of(findings, best_of(findings, &findings->items[i]));
-        size_t first = 0;
-        while (&findings->items[first] != best &&
-               (best_of(findings, &findings->items[first]) !=
-                    &findings->items[first] ||
-                !has_same_cause(findings, &findings->items[first], best))) {
-            first++;
-        }
-        findings->items[i].cause = first;
+        shown[i] = shown_identity(findings, &items[i]);
+        best[i] =
+            (size_t)(best_of(findings, best_of(findings, &items[i])) - items);
     }
+
+    for (size_t i = 0; i < findings->count; i++) {
+        items[i].cause = i;
+        for (size_t k = 0; k < i && items[i].cause == i; k++) {
+            if (best[k] == k &&
+                belongs_under(&items[i], &items[k],
+                              identity_compare(&shown[i], &shown[k]) == 0)) {
+                items[i].cause = items[k].cause;
+            }
+        }
+    }
+    for (size_t i = 0; i < findings->count; i++) {
+        items[i].cause = items[best[i]].cause;
+    }
+    free(best);
+    free(shown);
 }

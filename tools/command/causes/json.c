@@ -1,5 +1,6 @@
 /* Writes findings into the reports of tests and sweeps, and reads them back. */
 #include <cjson/cJSON.h>
+#include <string.h>
 
 #include "sim/base/json_write.h"
 #include "sim/base/memory.h"
@@ -12,6 +13,7 @@
 
 #define FINDING_AT(field) FIELD_AT(struct finding, field)
 #define SHRINKING_AT(field) FIELD_AT(struct test_shrinking, field)
+#define STORED_AT(field) FIELD_AT(struct stored_run, field)
 #define FOLLOW_UP_AT(field) FIELD_AT(struct test_follow_up, field)
 
 static const struct field finding_fields[] = {
@@ -50,25 +52,107 @@ const struct field test_follow_up_fields[] = {
     {0},
 };
 
-static const char *const standing_names[] = {
-    [STANDING_KNOWN] = "known",       [STANDING_OTHER_CHECK] = "other_check",
-    [STANDING_ALIKE] = "alike",       [STANDING_NEW] = "new",
-    [STANDING_NEW_RULE] = "new_rule", [STANDING_NEW_HARM] = "new_harm",
-    [STANDING_RISEN] = "risen",       [STANDING_NO_RATE] = "no_rate",
+const struct field stored_run_fields[] = {
+    {"seed", FIELD_SEED, STORED_AT(seed), FIELD_REQUIRED},
+    {"fingerprint", FIELD_HASH, STORED_AT(fingerprint), FIELD_REQUIRED},
+    {"statement", FIELD_TEXT, STORED_AT(statement), FIELD_IF_SET},
+    {"scenario", FIELD_TEXT, STORED_AT(scenario), FIELD_REQUIRED},
+    {0},
 };
 
-static void put_continue_after(struct sim_json_writer *json, uint32_t checks)
+static const struct field other_fields[] = {
+    {"signature", FIELD_HASH, FINDING_AT(other.signature), FIELD_IF_SET},
+    {"only_here", FIELD_NUMBER, FINDING_AT(other.runs_only_here), FIELD_IF_SET},
+    {"searched", FIELD_FLAG, FINDING_AT(other.is_searched), FIELD_IF_SET},
+    {"found", FIELD_FLAG, FINDING_AT(other.is_found), FIELD_IF_SET},
+    {0},
+};
+
+static const char *const standing_names[] = {
+    [STANDING_KNOWN] = "known",       [STANDING_OLD] = "old",
+    [STANDING_NEW] = "new",           [STANDING_NEW_RULE] = "new_rule",
+    [STANDING_NEW_HARM] = "new_harm", [STANDING_RISEN] = "risen",
+    [STANDING_NO_RATE] = "no_rate",   [STANDING_OPEN] = "open",
+};
+
+static const char *const comparison_names[COMPARISONS] = {
+    [COMPARISON_IDENTICAL] = "identical",
+    [COMPARISON_CAUSED] = "same_until_guilty_step",
+    [COMPARISON_DIFFERENT] = "different",
+};
+
+/* Writes what `merge` needs to judge the finding again. */
+static void put_evidence(struct sim_json_writer *json,
+                         const struct finding *finding)
+{
+    const struct examined *examined = &finding->example.run.examined;
+    json_put_if_true(json, "unexamined",
+                     finding->may_be_old && !examined->is_done);
+    identity_put(json, "former_identity", &finding->former_identity);
+    if (examined->comparison != COMPARISON_NONE) {
+        sim_json_open_object(json, "against");
+        sim_json_put_text(json, "runs", comparison_names[examined->comparison]);
+        field_rows_put(json, other_fields, finding, NULL);
+        if (!finding->other.is_found) {
+            identity_put(json, "nearest", &finding->nearest);
+        }
+        sim_json_close_object(json);
+    }
+    if (finding->example.stored.scenario != NULL) {
+        field_rows_put_object(json, "run", stored_run_fields,
+                              &finding->example.stored);
+    }
+}
+
+static bool read_evidence(struct finding *finding, const cJSON *item)
+{
+    struct examined *examined = &finding->example.run.examined;
+    const cJSON *against = json_member(item, "against");
+    const cJSON *run = json_member(item, "run");
+    finding->may_be_old = json_member(item, "standing") != NULL;
+    finding->is_allowed = finding->is_allowed && !finding->may_be_old;
+    examined->is_done = !cJSON_IsTrue(json_member(item, "unexamined"));
+    for (enum comparison i = COMPARISON_IDENTICAL; i < COMPARISONS; i++) {
+        if (strcmp(json_text_or_empty(against, "runs"), comparison_names[i]) ==
+            0) {
+            examined->comparison = i;
+        }
+    }
+    identity_read(&finding->former_identity,
+                  json_member(item, "former_identity"));
+    identity_read(&finding->nearest, json_member(against, "nearest"));
+    field_rows_read(against, other_fields, finding);
+    return run == NULL ||
+           field_rows_read(run, stored_run_fields, &finding->example.stored);
+}
+
+static void put_mask(struct sim_json_writer *json, const char *key,
+                     const struct option_type *type, uint32_t mask)
 {
     struct strvec names = {0};
-    request_continue_after.write(&checks, &names);
+    type->write(&mask, &names);
     if (names.count > 0) {
-        json_put_strings(json, "continue_after", &names);
+        json_put_strings(json, key, &names);
     }
     strvec_free(&names);
 }
 
-void finding_put(struct sim_json_writer *json, const struct finding *finding,
-                 const struct topic_list *topics, bool fails)
+static struct sim_continuation read_continuation(const cJSON *item)
+{
+    struct sim_continuation continuation = {0};
+    JSON_FOR_EACH (check, json_member(item, "continue_after")) {
+        continuation.checks |=
+            sim_survivable_mask(sim_check_named(cJSON_GetStringValue(check)));
+    }
+    JSON_FOR_EACH (kind, json_member(item, "continue_at")) {
+        continuation.messages |= sim_message_mask(cJSON_GetStringValue(kind));
+    }
+    return continuation;
+}
+
+static void put_finding(struct sim_json_writer *json,
+                        const struct finding *finding,
+                        const struct topic_list *topics)
 {
     const struct finding_example *example = &finding->example;
     sim_json_open_object(json, NULL);
@@ -77,11 +161,11 @@ void finding_put(struct sim_json_writer *json, const struct finding *finding,
     sim_json_put_text(json, "what", finding->id.what);
     sim_json_put_text(json, "kind", failure_identifier(&finding->id));
     json_put_if_any(json, "site", finding->id.site);
-    identity_put(json, &finding->identity);
+    identity_put(json, "identity", &finding->identity);
     json_put_if_any(json, "standing", standing_names[finding->standing]);
     const struct field *rest =
         field_rows_put(json, finding_fields, finding, "scenario");
-    sim_json_put_bool(json, "fails", fails);
+    sim_json_put_bool(json, "fails", finding->fails);
     sim_json_put_number(json, "runs", finding_runs(finding));
     sim_json_open_object(json, "topics");
     for (uint32_t topic = 0; topic < topics->count; topic++) {
@@ -90,7 +174,10 @@ void finding_put(struct sim_json_writer *json, const struct finding *finding,
     }
     sim_json_close_object(json);
     rest = field_rows_put(json, rest, finding, "headline");
-    put_continue_after(json, example->run.continue_after);
+    put_mask(json, "continue_after", &request_continue_after,
+             example->run.continuation.checks);
+    put_mask(json, "continue_at", &request_continue_at,
+             example->run.continuation.messages);
     json_put_if_any(json, "stall", sim_stall_kind_name(example->run.stall));
     rest = field_rows_put(json, rest, finding, "saved");
     diagnosis_put(json, &example->diagnosis);
@@ -106,7 +193,20 @@ void finding_put(struct sim_json_writer *json, const struct finding *finding,
         field_rows_put_object(json, "follow_up", test_follow_up_fields,
                               &finding->follow_up);
     }
+    put_evidence(json, finding);
     sim_json_close_object(json);
+}
+
+void findings_put(struct sim_json_writer *json, const struct findings *findings,
+                  const struct topic_list *topics)
+{
+    json_put_if_nonzero(json, "single_node_runs", findings->single_node_runs);
+    other_build_put(json, &findings->other);
+    sim_json_open_list(json, "findings");
+    for (size_t i = 0; i < findings->count; i++) {
+        put_finding(json, &findings->items[i], topics);
+    }
+    sim_json_close_list(json);
 }
 
 /* Adds the finding even if it is damaged, so that the list frees it. */
@@ -130,15 +230,8 @@ static bool read_finding(struct findings *findings, const cJSON *item,
     finding.result = test_result_of(&finding.id);
     bool good = field_rows_read(item, finding_fields, &finding) &&
                 finding.id.type != FAILURE_NONE;
-    /* Whether it is known is decided anew, from the runs of all shards. */
-    if (json_member(item, "standing") != NULL) {
-        finding.standing = STANDING_NEW;
-        finding.is_allowed = false;
-    }
-    JSON_FOR_EACH (check, json_member(item, "continue_after")) {
-        example->run.continue_after |=
-            sim_survivable_mask(sim_check_named(cJSON_GetStringValue(check)));
-    }
+    good = read_evidence(&finding, item) && good;
+    example->run.continuation = read_continuation(item);
     /* The example is from the first topic that has the finding. */
     for (uint32_t topic = topics->count; topic-- > 0;) {
         json_number(json_member(json_member(item, "topics"),
@@ -151,7 +244,9 @@ static bool read_finding(struct findings *findings, const cJSON *item,
     example->diagnosis = diagnosis_read(item);
     example->run.id = finding.id;
     if (json_member(item, "identity") != NULL) {
-        good = identity_read(&finding.identity, item) && good;
+        good =
+            identity_read(&finding.identity, json_member(item, "identity")) &&
+            good;
     } else { /* The report is from an earlier release. */
         failed_run_set_diagnosis(&example->run, &example->diagnosis);
         finding.identity = identity_of(&example->run);
@@ -166,10 +261,14 @@ static bool read_finding(struct findings *findings, const cJSON *item,
     return good;
 }
 
-bool findings_read(struct findings *findings, const cJSON *list,
+bool findings_read(struct findings *findings, const cJSON *report,
                    const struct topic_list *topics)
 {
-    bool good = true;
+    const cJSON *list = json_member(report, "findings");
+    bool good =
+        cJSON_IsArray(list) && other_build_read(&findings->other, report);
+    json_number(json_member(report, "single_node_runs"),
+                &findings->single_node_runs);
     JSON_FOR_EACH (item, list) {
         good = good && read_finding(findings, item, topics);
     }

@@ -3,222 +3,232 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "tools/command/failure/failure.h"
-
-/* Returns the finding with the easiest example of those that fit this one. */
-static const struct finding *easiest_of(const struct findings *findings,
-                                        const struct finding *finding)
-{
-    const struct identity *identity = &finding->identity;
-    for (size_t i = 0; i < findings->count; i++) {
-        const struct finding *other = &findings->items[i];
-        if (other->standing != STANDING_NONE &&
-            identity_compare(&other->identity, identity) == 0 &&
-            other->example.topic < finding->example.topic) {
-            finding = other;
-        }
-    }
-    return finding;
-}
-
-/* Reads the file again, because it may have been edited during the test. */
-static bool reload(struct baseline *baseline)
-{
-    struct baseline now = {.path = baseline->path, .updates = true};
-    if (!baseline_load(&now, "test", 1)) {
-        baseline_clear(&now);
-        return false;
-    }
-    baseline_clear(baseline);
-    *baseline = now;
-    return true;
-}
-
-/* Adds the causes that have a function, or else those that lack one. */
-static void add_entries(struct baseline *baseline,
-                        const struct findings *findings, bool with_function)
-{
-    for (size_t i = 0; i < findings->count; i++) {
-        const struct finding *finding = &findings->items[i];
-        const struct identity *identity = &finding->identity;
-        if (finding->standing != STANDING_NONE &&
-            (identity->parts[IDENTITY_FUNCTION][0] != '\0') == with_function &&
-            baseline_find(baseline, identity) == NULL) {
-            const struct finding *easiest = easiest_of(findings, finding);
-            baseline_add(baseline, identity, finding_title(easiest),
-                         easiest->example.run.repro_command, "");
-        }
-    }
-}
-
-static bool update(struct baseline *baseline, const struct findings *findings,
-                   const struct topic_list *topics)
-{
-    if (!reload(baseline)) {
-        return false;
-    }
-
-    /* One without a function needs no entry if it fits another. */
-    size_t n_before = baseline->n_entries;
-    add_entries(baseline, findings, true);
-    add_entries(baseline, findings, false);
-    baseline_recount(baseline, findings, topics);
-    if (!baseline_write(baseline)) {
-        return false;
-    }
-    fprintf(stderr, "Wrote %s with %s, %zu of them new.\n", baseline->path,
-            sim_count(baseline->n_entries, "cause").text,
-            baseline->n_entries - n_before);
-    return true;
-}
 
 bool known_apply(struct baseline *baseline, struct findings *findings,
                  const struct topic_list *topics, enum known_extent extent)
 {
     bool good = true;
     if (baseline->updates && extent == KNOWN_OF_ALL) {
-        good = update(baseline, findings, topics);
+        good = baseline_update(baseline, findings, topics);
     } else if (baseline->updates) {
         complain("%s was not updated, because runs are missing",
                  baseline->path);
     }
-    baseline_judge(baseline, findings, topics, extent != KNOWN_OF_SHARD);
+    baseline_remark(baseline, findings, topics, extent != KNOWN_OF_SHARD);
     return good;
+}
+
+static bool is_compared(const struct finding *finding)
+{
+    return finding->example.run.examined.comparison != COMPARISON_NONE;
+}
+
+/* Appends a place as "become_leader < count_vote". */
+static void add_place(struct sim_text *text, const struct identity *identity)
+{
+    sim_text_put(text, identity->parts[IDENTITY_FUNCTION]);
+    if (identity_has(identity, IDENTITY_CALLERS)) {
+        sim_text_add(text, " < %s", identity->parts[IDENTITY_CALLERS]);
+    }
+}
+
+static void add_other_place(struct sim_text *text,
+                            const struct finding *finding)
+{
+    sim_text_add(text, "%s has such a failure ",
+                 is_compared(finding) ? "the other build" : "the baseline");
+    if (!identity_has(&finding->nearest, IDENTITY_FUNCTION)) {
+        sim_text_put(text, "that was not traced to a function. Use the same "
+                           "build flags for both, with -g");
+        return;
+    }
+    sim_text_put(text, "in ");
+    add_place(text, &finding->nearest);
+    if (!identity_has(&finding->identity, IDENTITY_FUNCTION)) {
+        sim_text_put(text, ", but this one could not be traced to a function. "
+                           "Use the same build flags for both, with -g");
+        return;
+    }
+    sim_text_put(text, ", but this one is in ");
+    add_place(text, &finding->identity);
+    sim_text_put(
+        text,
+        is_compared(finding)
+            ? ". If that code was only renamed or moved, the defect is old"
+            : ". If that code was only renamed or moved, update the baseline");
+}
+
+static void add_why_new(struct sim_text *text, const struct finding *finding)
+{
+    if (finding->example.run.examined.comparison == COMPARISON_CAUSED) {
+        sim_text_put(text, "both builds take the same steps until the guilty "
+                           "one, and the other build gets that right");
+    } else if (!identity_is_empty(&finding->nearest)) {
+        add_other_place(text, finding);
+    } else if (is_compared(finding)) {
+        sim_text_put(text, "the other build has not failed in this way, "
+                           "neither in the same runs nor with further seeds");
+    }
+}
+
+static void add_rise(struct sim_text *text, const struct finding *finding)
+{
+    const struct rates_stratum *rates = &finding->rates;
+    if (is_compared(finding)) {
+        sim_text_add(
+            text,
+            "only this build fails so in %s, and only the other in %" PRIu64,
+            sim_count(rates->new_hits, "run").text, rates->old_hits);
+    } else {
+        sim_text_add(text,
+                     "it fails %s in %" PRIu64 " of %" PRIu64
+                     " runs, against %" PRIu64 " of %" PRIu64 " before",
+                     failure_check_name(&finding->id), rates->new_hits,
+                     rates->new_runs, rates->old_hits, rates->old_runs);
+    }
+    sim_text_put(
+        text,
+        ". That is beyond chance, so some of these runs may have a new defect");
 }
 
 void known_add_standing(struct sim_text *text, const struct finding *finding)
 {
-    const struct rates_stratum *rates = &finding->rates;
-    const char *check = failure_check_name(&finding->id);
-    struct sim_text clause = {0};
+    struct sim_text reason = {0};
     switch (finding->standing) {
     case STANDING_NONE:
     case STANDING_KNOWN:
-    case STANDING_NEW:
-        return;
-    case STANDING_OTHER_CHECK:
-        sim_text_add(&clause,
-                     "is now also blamed for %s, as rarely as chance allows",
-                     check);
+    case STANDING_OLD:
+    case STANDING_OPEN:
         break;
-    case STANDING_ALIKE:
-        sim_text_put(&clause, "is not in the baseline. It is accepted because "
-                              "it resembles a known cause, and occurs in only "
-                              "one run");
+    case STANDING_NEW:
+        add_why_new(&reason, finding);
         break;
     case STANDING_NEW_RULE:
-        sim_text_put(&clause, "occurs in runs that break a rule which the "
-                              "baseline lacks. They break ");
-        strvec_enumerate(&clause, &finding->new_rules);
+        sim_text_put(&reason,
+                     "its runs also break a rule that was kept before, ");
+        strvec_enumerate(&reason, &finding->new_rules);
         break;
     case STANDING_NEW_HARM:
-        sim_text_add(&clause, "did no harm before, but now fails %s", check);
+        sim_text_add(
+            &reason,
+            "the baseline has its cause, but that did not fail %s before",
+            failure_check_name(&finding->id));
         break;
     case STANDING_RISEN:
-        sim_text_add(&clause,
-                     "fails %s in %" PRIu64 " of %" PRIu64
-                     " runs, against %" PRIu64 " of %" PRIu64
-                     " before. That is beyond chance, so some of these runs "
-                     "may have a new defect",
-                     check, rates->new_hits, rates->new_runs, rates->old_hits,
-                     rates->old_runs);
+        add_rise(&reason, finding);
         break;
     case STANDING_NO_RATE:
         sim_text_put(
-            &clause,
-            "is ambiguous, and occurs in a topic or scenario of which the "
-            "baseline has no run. Update the baseline with such runs");
+            &reason,
+            "its entry is ambiguous, and the baseline has no run of this topic "
+            "or scenario. Update the baseline with such runs");
         break;
     }
-
-    char *cause = identity_describe(&finding->identity);
-    sim_text_add(text, "%sA %s (%s) %s.", text->size > 0 ? " " : "",
-                 finding->standing == STANDING_ALIKE ? "failure"
-                                                     : "known cause",
-                 cause, clause.bytes);
-    free(cause);
-    free(clause.bytes);
+    if (reason.size > 0) {
+        sim_text_add(text, "%sIt counts as new: %s.", text->size > 0 ? " " : "",
+                     reason.bytes);
+    }
+    free(reason.bytes);
 }
 
-/* Tells of a rise that is accepted because other causes seem to be fixed. */
-static void add_allowed_rise(struct sim_text *text,
-                             const struct finding *finding)
-{
-    const struct rates_stratum *rates = &finding->rates;
-    char *cause = identity_describe(&finding->identity);
-    sim_text_add(text,
-                 "A known cause (%s) fails %s in %" PRIu64 " of %" PRIu64
-                 " runs, against %" PRIu64 " of %" PRIu64
-                 " before. If you have not fixed the causes that were not "
-                 "seen, these runs may have a new defect.",
-                 cause, failure_check_name(&finding->id), rates->new_hits,
-                 rates->new_runs, rates->old_hits, rates->old_runs);
-    free(cause);
-}
-
-/* Returns the sentence on a finding's standing, to be freed; or NULL. */
-static char *note_on(const struct findings *findings,
-                     const struct finding *finding)
+void known_print_standing(const struct finding *finding, unsigned indent,
+                          FILE *out)
 {
     struct sim_text text = {0};
-    if (finding->standing == STANDING_NONE && finding->new_rules.count > 0) {
-        sim_text_put(&text, "The baseline has no run that breaks ");
-        strvec_enumerate(&text, &finding->new_rules);
-        sim_text_put(&text, ".");
-    } else if (finding_is_known(finding) && findings->absent_causes.count > 0 &&
-               baseline_has_risen(&finding->rates, 1)) {
-        add_allowed_rise(&text, finding);
-    } else {
-        known_add_standing(&text, finding);
+    known_add_standing(&text, finding);
+    if (text.size > 0) {
+        terminal_wrap(out, text.bytes, indent, terminal_width(out));
     }
-    return text.bytes;
+    free(text.bytes);
 }
 
-/* Returns the notes. With `out`, it also prints them, each with the command
- * that repeats its failure if that is accepted, and so is not shown elsewhere.
- */
-static struct strvec make_notes(const struct findings *findings, FILE *out)
+static void add_once(struct strvec *names, const char *name)
+{
+    if (!strvec_has(names, name)) {
+        strvec_add(names, "%s", name);
+    }
+}
+
+/* Adds a note that lists the names, if there are any, and frees them. */
+static void add_list_note(struct strvec *notes, const char *before,
+                          struct strvec *names, const char *after)
+{
+    if (names->count > 0) {
+        struct sim_text text = {0};
+        strvec_sort(names);
+        sim_text_put(&text, before);
+        strvec_enumerate(&text, names);
+        sim_text_put(&text, after);
+        strvec_take(notes, text.bytes);
+    }
+    strvec_free(names);
+}
+
+struct strvec known_notes(const struct findings *findings)
 {
     struct strvec notes = {0};
     for (size_t i = 0; i < findings->absent_causes.count; i++) {
         strvec_add(&notes, "In the baseline, but not seen: %s",
                    findings->absent_causes.items[i]);
-        if (out != NULL) {
-            terminal_wrap(out, notes.items[i], 0, terminal_width(out));
+    }
+
+    struct strvec new_rules = {0};
+    struct strvec survived = {0};
+    struct strvec renamed = {0};
+    struct strvec untraced = {0};
+    for (size_t i = 0; i < findings->count; i++) {
+        const struct finding *finding = &findings->items[i];
+        for (size_t k = 0; !finding->may_be_old && k < finding->new_rules.count;
+             k++) {
+            add_once(&new_rules, finding->new_rules.items[k]);
+        }
+        if (finding_is_known(finding) && finding->example.run.is_survived) {
+            add_once(&survived, finding->id.what);
+        }
+        if (finding_is_known(finding) && finding->result == TEST_UNSAFE &&
+            identity_is_ambiguous(&finding->identity) &&
+            finding->example.run.examined.comparison != COMPARISON_IDENTICAL) {
+            add_once(&untraced, finding->id.what);
+        }
+        if (!identity_is_empty(&finding->former_identity)) {
+            add_once(&renamed, finding->identity.parts[IDENTITY_FUNCTION]);
         }
     }
-    for (size_t i = findings->count; i-- > 0;) {
-        const struct finding *finding = &findings->items[i];
-        const char *command = finding->example.run.repro_command;
-        char *note = note_on(findings, finding);
-        if (note == NULL || strvec_has(&notes, note)) {
-            free(note);
-            continue;
-        }
-        if (out != NULL) {
-            terminal_wrap(out, note, 0, terminal_width(out));
-        }
-        if (out != NULL && finding_is_known(finding) && command != NULL) {
-            fprintf(out, "    Repeat: %s\n", command);
-        }
-        strvec_take(&notes, note);
+    add_list_note(&notes,
+                  findings->other.node != NULL
+                      ? "The other build was not seen to break "
+                      : "The baseline has no run that breaks ",
+                  &new_rules, ".");
+    add_list_note(&notes, "Runs went on after old violations of ", &survived,
+                  ". Those can hide a new one at the same kind of message.");
+    add_list_note(
+        &notes, "Code was renamed or moved around the known causes in ",
+        &renamed, ". Update the baseline before the runs change too.");
+    add_list_note(
+        &notes, "No guilty function is known for some old violations of ",
+        &untraced, ", so only their rate could show a new defect among them.");
+    if (findings->relies_on_format_1) {
+        strvec_add(
+            &notes,
+            "The baseline has entries of format 1, which can hide a new defect "
+            "in the same function. --update-baseline migrates them.");
     }
     return notes;
 }
 
-struct strvec known_notes(const struct findings *findings)
-{
-    return make_notes(findings, NULL);
-}
-
 void known_print_notes(const struct findings *findings, FILE *out)
 {
-    struct strvec notes = make_notes(findings, out);
+    struct strvec notes = known_notes(findings);
+    for (size_t i = 0; i < notes.count; i++) {
+        terminal_wrap(out, notes.items[i], 0, terminal_width(out));
+    }
     strvec_free(&notes);
 }
 
-size_t known_count(const struct findings *findings)
+struct sim_phrase known_share(const struct findings *findings,
+                              uint64_t known_runs, uint64_t runs)
 {
     size_t count = 0;
     for (size_t i = 0; i < findings->count; i++) {
@@ -226,15 +236,18 @@ size_t known_count(const struct findings *findings)
         count +=
             finding_is_known(finding) && findings_is_cause(findings, finding);
     }
-    return count;
-}
+    if (count == 0) {
+        return sim_phrase("%s", "");
+    }
 
-struct sim_phrase known_share(uint64_t known_runs, uint64_t runs)
-{
+    const char *noun =
+        findings->other.node != NULL ? "old cause" : "known cause";
     uint64_t percent = runs > 0 ? 100 * known_runs / runs : 0;
     return known_runs > 0 && percent == 0
-               ? sim_phrase("ended under 1%% of the runs")
-               : sim_phrase("ended %" PRIu64 "%% of the runs", percent);
+               ? sim_phrase("%s ended under 1%% of the runs",
+                            sim_count(count, noun).text)
+               : sim_phrase("%s ended %" PRIu64 "%% of the runs",
+                            sim_count(count, noun).text, percent);
 }
 
 void known_set_location(struct junit_case *one, const struct finding *finding)
@@ -250,11 +263,12 @@ void known_set_location(struct junit_case *one, const struct finding *finding)
 void known_add_case(struct junit_suite *suite, const struct finding *cause)
 {
     bool is_known = finding_is_known(cause);
-    char *identity = identity_describe(&cause->identity);
+    const struct identity shown = identity_of_format_1(&cause->identity);
+    char *identity = identity_describe(&shown);
     char *name = sim_format("%scause: %s", is_known ? "known " : "", identity);
     struct junit_case one = {.name = name};
     known_set_location(&one, cause);
-    if (is_known) {
+    if (!cause->fails) {
         sim_text_put(&one.message, finding_title(cause));
     } else {
         one.failure = test_labels[cause->result].name;
@@ -268,7 +282,7 @@ void known_add_case(struct junit_suite *suite, const struct finding *cause)
 
 void known_print_advice(FILE *out)
 {
-    fputs("To fail only on new causes, record these: --baseline FILE "
-          "--update-baseline\n",
+    fputs("To fail only on new causes, add --against OLD_BUILD or --baseline "
+          "FILE.\n",
           out);
 }

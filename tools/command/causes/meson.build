@@ -1,10 +1,15 @@
 command_sources += files(
   'baseline.c',
   'baseline_file.c',
+  'baseline_update.c',
+  'decision.c',
   'findings.c',
   'grouping.c',
   'json.c',
   'known.c',
+  'other_build.c',
+  'other_search.c',
+  'reference.c',
   'report.c',
   'tracer.c',
 )

@@ -7,28 +7,22 @@
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
-#include "tools/command/cli/wall_clock.h"
+#include "sim/scenario/expand.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/failure/guilty_place.h"
 #include "tools/command/jobs/driver.h"
+#include "tools/command/jobs/examination.h"
 #include "tools/command/load/node.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/request.h"
 #include "tools/command/runner/runner.h"
 
-/* A diagnosis takes several runs, and has hung if it takes this much longer. */
-#define DIAGNOSIS_LIMIT_US UINT64_C(600000000)
-
-/* So many samples are still traced when the time is up. */
-#define MAX_LATE_SAMPLES 4u
-
 /* Examples whose runs are repeated together, one for each item of the plan. */
 struct reruns {
     struct plan plan;
     const struct tracer *tracer;
-    uint64_t end_us; /* Deadline by the wall clock. */
     struct plan_item *items;
     struct finding_example **examples;
     size_t items_capacity, examples_capacity;
@@ -42,7 +36,7 @@ static struct plan_item item_of(const struct tracer *tracer,
     uint64_t seed = example->run.seed;
     item.request.seeds =
         (struct option_seeds){.given = true, .range = {seed, seed}};
-    item.request.continue_after = example->run.continue_after;
+    item.request.continuation = example->run.continuation;
     item.request.keep_going = false;
     item.request.identify = false;
     item.request.failures = folder;
@@ -87,32 +81,36 @@ static void take_rerun(struct plan *self, const struct plan_batch *batch,
 
 static void take_turn(struct plan *self, struct driver *driver)
 {
+    (void)driver;
     const struct reruns *reruns = (struct reruns *)self;
     if (reruns->tracer->on_tick != NULL) {
-        reruns->tracer->on_tick(reruns->tracer);
-    }
-    if (driver->end == DRIVER_DONE && wall_clock_us() >= reruns->end_us) {
-        driver_give_up(driver, NULL, NULL);
+        reruns->tracer->on_tick(reruns->tracer, "explaining failures");
     }
 }
 
-static struct reruns reruns_new(const struct tracer *tracer, uint64_t end_us)
+struct plan tracer_plan(const struct tracer *tracer)
 {
     const struct plan *workers = tracer->workers;
-    uint64_t run_us =
-        sim_max(workers->silence_us, node_run_timeout_us(tracer->type));
-    return (struct reruns){{.take = take_rerun,
-                            .on_tick = take_turn,
-                            .executable = workers->executable,
-                            .n_workers = workers->n_workers,
-                            .is_foreign = workers->is_foreign,
-                            .silence_us = run_us + DIAGNOSIS_LIMIT_US,
-                            .memory_bytes = workers->memory_bytes,
-                            .refusal = workers->refusal,
-                            .wants_last_steps = true,
-                            .progress = PLAN_QUIET},
-                           tracer,
-                           .end_us = end_us};
+    return (struct plan){.executable = workers->executable,
+                         .n_workers = workers->n_workers,
+                         .is_item_by_item = true,
+                         .is_foreign = workers->is_foreign,
+                         .silence_us = workers->silence_us,
+                         .memory_bytes = workers->memory_bytes,
+                         .refusal = workers->refusal,
+                         .progress = PLAN_QUIET};
+}
+
+static struct reruns reruns_new(const struct tracer *tracer)
+{
+    struct reruns reruns = {tracer_plan(tracer), .tracer = tracer};
+    reruns.plan.take = take_rerun;
+    reruns.plan.on_tick = take_turn;
+    reruns.plan.wants_last_steps = true;
+    reruns.plan.silence_us =
+        DIAGNOSIS_LIMIT_US +
+        sim_max(reruns.plan.silence_us, node_run_timeout_us(tracer->type));
+    return reruns;
 }
 
 /* Makes the runs, and frees `reruns`. */
@@ -129,13 +127,45 @@ static void run_all(struct reruns *reruns)
     free(reruns->examples);
 }
 
-/* --- guilty functions ----------------------------------------------------- */
+/* --- scenarios as texts --------------------------------------------------- */
 
-static bool has_source(const struct tracer *tracer)
+char *tracer_scenario_of(const struct tracer *tracer,
+                         const struct finding_example *example,
+                         struct sim_continuation continuation)
 {
-    return program_traces_changes(tracer->type) ||
-           diagnosis_traces_adapter(tracer->node, tracer->type);
+    struct plan_item item = item_of(tracer, example, NULL);
+    size_t size = 0;
+    item.request.continuation = continuation;
+    char *text = run_request_check(&item.request, item.path)
+                     ? run_request_read(&item.request, item.path, &size)
+                     : NULL;
+    char *expanded = text != NULL
+                         ? sim_scenario_expand(text, size, example->run.seed)
+                         : NULL;
+    free(text);
+    free((char *)item.path);
+    return expanded;
 }
+
+struct plan_item tracer_item_of_text(const struct tracer *tracer,
+                                     const char *text, struct seeds seeds)
+{
+    const struct run_request *usual = tracer->request;
+    const struct run_request request = {
+        .node = usual->node,
+        .type = tracer->type,
+        .max_steps = usual->max_steps,
+        .max_time_us = usual->max_time_us,
+        .max_alike = usual->max_alike,
+        .seeds = {.given = true, .range = seeds},
+        .identify = true,
+        .brief = true};
+    return (struct plan_item){request, tracer->type,
+                              scratch_write(tracer->scratch, "run", text),
+                              .is_scratch = true};
+}
+
+/* --- guilty functions ----------------------------------------------------- */
 
 /* Returns whether a diagnosis can tell more than the failure does. A finding
  * that compares two runs has another failure than its example. */
@@ -146,20 +176,8 @@ static bool needs_diagnosis(const struct tracer *tracer,
     return !finding->is_traced &&
            failure_equal(&finding->id, &finding->example.run.id) &&
            (type == FAILURE_VIOLATION || type == FAILURE_CONTRACT ||
-            (finding->result == TEST_DEVIATES && has_source(tracer)));
-}
-
-/* Returns whether a rerun may give the identity a function. A crash has its own
- * already, and only a program's threads can be found stuck. */
-static bool may_find_function(const struct tracer *tracer,
-                              const struct finding *finding)
-{
-    const struct identity *identity = &finding->identity;
-    return finding->standing != STANDING_NONE && has_source(tracer) &&
-           needs_diagnosis(tracer, finding) &&
-           identity->parts[IDENTITY_CRASH][0] == '\0' &&
-           (identity->parts[IDENTITY_RULE][0] != '\0' ||
-            (program_is_type(tracer->type) && finding->result == TEST_STALLS));
+            (finding->result == TEST_DEVIATES &&
+             examination_has_source(tracer->request)));
 }
 
 /* A deviation is itself the broken rule, so it needs no path to any harm. */
@@ -194,109 +212,12 @@ static void take_diagnosis(struct finding *finding)
         example->rule = sim_strdup(diagnosis->rule);
     }
 
+    /* An identity that has been judged stays as it is. */
     struct identity identity = identity_of(&example->run);
-    if (identity_fits(&finding->identity, &identity)) {
+    if (!finding->may_be_old && identity_fits(&finding->identity, &identity)) {
         finding->identity = identity;
     }
     finding->is_traced = true;
-}
-
-/* Takes a sample's run out of the finding if it has another guilty function,
- * and adds it to `others`. Frees the sample otherwise. */
-static void take_sample(struct finding *finding, struct finding_example *sample,
-                        struct findings *others)
-{
-    struct identity identity = identity_of(&sample->run);
-    if (identity_fits(&finding->identity, &identity) &&
-        identity_compare(&finding->identity, &identity) != 0) {
-        /* Only the sample has led to a function, so it is the better example.
-         */
-        struct finding_example other = finding->example;
-        finding->example = *sample;
-        *sample = other;
-        take_diagnosis(finding);
-    }
-    if (identity_fits(&identity, &finding->identity) ||
-        !identity_is_alike(&identity, &finding->identity)) {
-        finding_example_free(sample);
-        return;
-    }
-
-    struct finding other = finding_of_run(&sample->run, sample->scenario,
-                                          sample->topic, finding->n_topics);
-    finding_example_free(&other.example);
-    other.example = *sample;
-    other.standing = finding->standing;
-    other.is_allowed = finding->is_allowed;
-    strvec_add_all(&other.broken_rules, &finding->broken_rules);
-    take_diagnosis(&other);
-    finding->runs[sample->topic]--;
-    findings_add(others, other);
-}
-
-/* Returns whether the finding fails, and its example has led to no line, while
- * the sample may: its guilty step has handled something else. */
-static bool may_supply_line(const struct finding *finding,
-                            const struct finding_example *sample)
-{
-    struct diagnosis diagnosis = failed_run_diagnosis(&finding->example.run);
-    bool lacks_line = diagnosis_first_location(&diagnosis) == NULL;
-    diagnosis_clear(&diagnosis);
-    return lacks_line && !finding->is_allowed &&
-           !finding_handles_same_message(&finding->example, sample);
-}
-
-/* The findings take turns, so that each has its share if the time runs out.
- * After that, only those that lack a line get a few. */
-static void trace_samples(const struct tracer *tracer,
-                          struct findings *findings, uint64_t end_us)
-{
-    bool is_late = wall_clock_us() >= end_us;
-    struct reruns reruns = reruns_new(tracer, is_late ? UINT64_MAX : end_us);
-    size_t n_rounds = 0;
-    for (size_t i = 0; i < findings->count; i++) {
-        n_rounds = sim_max(n_rounds, findings->items[i].n_samples);
-    }
-    for (size_t round = 0; round < n_rounds; round++) {
-        for (size_t i = 0; i < findings->count; i++) {
-            struct finding *finding = &findings->items[i];
-            if (round < finding->n_samples &&
-                may_find_function(tracer, finding) &&
-                (!is_late ||
-                 (reruns.plan.n_items < MAX_LATE_SAMPLES &&
-                  may_supply_line(finding, &finding->samples[round])))) {
-                add_rerun(&reruns, &finding->samples[round], NULL, true);
-            }
-        }
-    }
-    run_all(&reruns);
-}
-
-void tracer_identify(const struct tracer *tracer, struct findings *findings,
-                     uint64_t end_us)
-{
-    struct reruns reruns = reruns_new(tracer, UINT64_MAX);
-    for (size_t i = 0; i < findings->count; i++) {
-        if (may_find_function(tracer, &findings->items[i])) {
-            add_rerun(&reruns, &findings->items[i].example, NULL, true);
-        }
-    }
-    run_all(&reruns);
-    trace_samples(tracer, findings, end_us);
-
-    struct findings others = {0};
-    for (size_t i = 0; i < findings->count; i++) {
-        struct finding *finding = &findings->items[i];
-        if (may_find_function(tracer, finding)) {
-            take_diagnosis(finding);
-            for (size_t k = 0; k < finding->n_samples; k++) {
-                take_sample(finding, &finding->samples[k], &others);
-            }
-            finding->n_samples = 0;
-        }
-    }
-    findings_merge(findings, &others);
-    findings_clear(&others);
 }
 
 /* --- saving --------------------------------------------------------------- */
@@ -330,7 +251,7 @@ static bool finish_saving(const struct tracer *tracer, struct finding *finding,
 static void repeat_hang(const struct tracer *tracer, struct finding *finding,
                         const char *folder)
 {
-    struct reruns alone = reruns_new(tracer, UINT64_MAX);
+    struct reruns alone = reruns_new(tracer);
     add_rerun(&alone, &finding->example, folder, false);
     program_announce_hang(finding->example.run.steps);
     run_all(&alone);
@@ -340,7 +261,7 @@ static void repeat_hang(const struct tracer *tracer, struct finding *finding,
 bool tracer_save(const struct tracer *tracer, struct finding *const *findings,
                  size_t count, const char *folder)
 {
-    struct reruns reruns = reruns_new(tracer, UINT64_MAX);
+    struct reruns reruns = reruns_new(tracer);
     for (size_t i = 0; i < count; i++) {
         struct finding *finding = findings[i];
         bool is_too_long = i > 0 && tracer->max_steps > 0 &&
@@ -377,7 +298,8 @@ bool tracer_save_failing(const struct tracer *tracer, struct findings *findings,
     size_t count = 0;
     for (size_t i = 0; i < findings->count; i++) {
         struct finding *finding = &findings->items[i];
-        if (!finding->is_allowed && finding->example.run.saved_path == NULL) {
+        if (!finding->is_allowed && !finding->is_old_deviation &&
+            finding->example.run.saved_path == NULL) {
             failing[count++] = finding;
         }
     }

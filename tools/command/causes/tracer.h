@@ -9,30 +9,41 @@
 #include <stdint.h>
 
 #include "tools/command/causes/findings.h"
+#include "tools/command/cli/scratch.h"
 #include "tools/command/jobs/plan.h"
 
 /* Derive from it to add context. */
 struct tracer {
     const struct plan *workers;
-    const char *node; /* The value of --node, and its type. */
+    const struct run_request *request; /* The command's options. */
     const struct sim_node_type *type;
+    struct scratch *scratch;
     /* Returns the item that runs an example's scenario, without seeds. Its path
      * is to be freed. */
     struct plan_item (*item_of)(const struct tracer *self,
                                 const struct finding_example *example);
     /* Called several times a second. It may be NULL. */
-    void (*on_tick)(const struct tracer *self);
+    void (*on_tick)(const struct tracer *self, const char *activity);
     /* Unless this is 0, a longer run is saved without being repeated, and so
      * without a recording and a line. The first of a list is always repeated.
      */
     uint64_t max_steps;
 };
 
-/* Completes the identities of the findings that have a standing. It traces each
- * example, and then the samples, until `end_us` by the wall clock. A sample
- * with another guilty function becomes a finding of its own. */
-void tracer_identify(const struct tracer *tracer, struct findings *findings,
-                     uint64_t end_us);
+/* Returns a quiet plan with the tracer's workers and limits, but without items
+ * or callbacks. */
+struct plan tracer_plan(const struct tracer *tracer);
+
+/* Returns the example's scenario, to be freed, with all options and with all
+ * that its seed has drawn. Returns NULL after printing why not. */
+char *tracer_scenario_of(const struct tracer *tracer,
+                         const struct finding_example *example,
+                         struct sim_continuation continuation);
+
+/* Returns the item that runs such a text. Its path is borrowed, and is NULL
+ * after an error was printed. */
+struct plan_item tracer_item_of_text(const struct tracer *tracer,
+                                     const char *text, struct seeds seeds);
 
 /* Saves the examples in `folder`, and traces those that are not yet. Returns
  * false, after printing why, if a file cannot be written. */

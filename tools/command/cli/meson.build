@@ -22,6 +22,7 @@ command_sources += files(
   'progress_bar.c',
   'quoting.c',
   'scenario_files.c',
+  'scratch.c',
   'screenful.c',
   'seeds.c',
   'self.c',

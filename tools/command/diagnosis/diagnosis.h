@@ -90,8 +90,12 @@ struct diagnosis {
     const char *clue, *exchange;
     /* The kind of message that the guilty step has handled, or NULL. */
     const char *message;
+    const char *input, *way; /* As in struct sim_blame. */
     struct diagnosis_statement statement;
     const char *hint; /* A sentence on how to get a missing line, or NULL. */
+    /* A statement may be guilty, but the build or a limit has kept it hidden.
+     */
+    bool is_untraced;
     struct diagnosis_thread *threads; /* Waiting or failing; worst first. */
     size_t n_threads;
     /* Those of client programs come first. After a crash, only that node's. */

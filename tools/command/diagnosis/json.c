@@ -140,6 +140,9 @@ void diagnosis_put(struct sim_json_writer *json,
     json_put_if_any(json, "clue", diagnosis->clue);
     json_put_if_any(json, "exchange", diagnosis->exchange);
     json_put_if_any(json, "message", diagnosis->message);
+    json_put_if_any(json, "input", diagnosis->input);
+    json_put_if_any(json, "way", diagnosis->way);
+    json_put_if_true(json, "untraced", diagnosis->is_untraced);
     json_put_if_any(json, "hint", diagnosis->hint);
     if (diagnosis->node != SIM_NONE ||
         diagnosis->statement.location.text != NULL) {
@@ -316,6 +319,9 @@ struct diagnosis diagnosis_read(const cJSON *object)
     diagnosis.clue = diagnosis__copy(memory, json_text(object, "clue"));
     diagnosis.exchange = diagnosis__copy(memory, json_text(object, "exchange"));
     diagnosis.message = diagnosis__copy(memory, json_text(object, "message"));
+    diagnosis.input = diagnosis__copy(memory, json_text(object, "input"));
+    diagnosis.way = diagnosis__copy(memory, json_text(object, "way"));
+    diagnosis.is_untraced = cJSON_IsTrue(json_member(object, "untraced"));
     diagnosis.hint = diagnosis__copy(memory, json_text(object, "hint"));
     diagnosis.statement =
         read_statement(memory, json_member(object, "statement"));

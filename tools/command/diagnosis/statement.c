@@ -556,6 +556,8 @@ void diagnosis__find_statement(struct diagnosis *diagnosis,
     diagnosis->led_there = blame->led_there;
     diagnosis->rule = blame->rule;
     diagnosis->message = blame->message;
+    diagnosis->input = blame->input;
+    diagnosis->way = blame->way;
     if (blame->headline[0] != '\0') {
         diagnosis->headline =
             diagnosis__copy(&diagnosis->memory, blame->headline);

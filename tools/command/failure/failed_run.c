@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/hash.h"
 #include "sim/base/json_write.h"
 #include "sim/base/memory.h"
 #include "tools/command/cli/json_tree.h"
@@ -73,6 +74,31 @@ bool failed_run_same_end(const struct failed_run *a, const struct failed_run *b)
 {
     return strcmp(a->id.what, b->id.what) == 0 &&
            strcmp(a->hash, b->hash) == 0 && a->steps == b->steps;
+}
+
+uint64_t failed_run_fingerprint(const struct failed_run *run)
+{
+    const char *check = failure_lasting_check(&run->id);
+    struct sim_hash hash = {0};
+    sim_hash_word(&hash, sim_hash_of(check, strlen(check)));
+    sim_hash_word(&hash, sim_hash_of(run->hash, strlen(run->hash)));
+    sim_hash_word(&hash, run->steps);
+    if (run->id.type != FAILURE_DIED) {
+        return sim_hash_value(&hash);
+    }
+
+    struct diagnosis diagnosis = failed_run_diagnosis(run);
+    bool is_known = diagnosis.node != SIM_NONE;
+    sim_hash_word(&hash, sim_hash_of(run->id.kind, strlen(run->id.kind)));
+    sim_hash_word(&hash, diagnosis.node);
+    sim_hash_word(&hash, diagnosis.step);
+    diagnosis_clear(&diagnosis);
+    return is_known ? sim_hash_value(&hash) : 0;
+}
+
+bool failed_run_ends_early(const struct failed_run *run)
+{
+    return !run->is_survived && run->id.type != FAILURE_EXPECTATION;
 }
 
 void failed_run_join(struct failed_run *run, const struct failed_run *other)

@@ -19,6 +19,26 @@ struct rule_violation {
     uint32_t node;
 };
 
+/* What the same run has shown on the other build of --against. */
+enum comparison {
+    COMPARISON_NONE,      /* It was not made there. */
+    COMPARISON_IDENTICAL, /* It takes the same steps, up to the same failure. */
+    COMPARISON_CAUSED,    /* It takes the same steps, and gets the guilty one
+                             right. */
+    COMPARISON_DIFFERENT, /* The runs part earlier, so chance may have decided.
+                           */
+    COMPARISONS,
+};
+
+/* The result of the further runs that jobs/examination.h makes of a failure. */
+struct examined {
+    bool is_done; /* All of them were made. */
+    enum comparison comparison;
+    bool is_only_here; /* The other build got to the end without such a failure.
+                        */
+    bool is_breach_shared; /* It broke the blamed rule in the same step. */
+};
+
 /* The texts are owned. All but `saved_path` are "" if they are not known. */
 struct failed_run {
     struct failure id;        /* What went wrong. A hang counts as a death. */
@@ -29,16 +49,18 @@ struct failed_run {
     struct rule_violation rule_violations[SIM_MAX_BREACHES];
     uint32_t n_rule_violations;
     enum sim_stall_kind stall; /* How the cluster was stuck, if it was. */
-    uint32_t continue_after; /* The checks that it had gone on after before. */
-    bool is_survived;        /* The run went on after this failure too. */
-    char *problem;           /* One line: "... was violated in step 8". */
-    char *headline;          /* Short title of a violation. */
-    char *detail;            /* A violation, a difference or a stack in full. */
-    char *unmet;             /* Message of the last unmet expectation. */
-    char *last_steps;        /* Lines of the trace before a death. */
-    char *diagnosis;         /* That of a death or of --identify, as JSON. */
-    char *repro_command;     /* Command that reproduces the run. */
-    char *saved_path;        /* Path of the saved failure, or NULL. */
+    struct sim_continuation continuation; /* What it went on after before. */
+    bool is_survived;     /* The run went on after this failure too. */
+    uint32_t survived_at; /* The bit of its kind of message, or 0 for all. */
+    struct examined examined;
+    char *problem;       /* One line: "... was violated in step 8". */
+    char *headline;      /* Short title of a violation. */
+    char *detail;        /* A violation, a difference or a stack in full. */
+    char *unmet;         /* Message of the last unmet expectation. */
+    char *last_steps;    /* Lines of the trace before a death. */
+    char *diagnosis;     /* That of a death or of --identify, as JSON. */
+    char *repro_command; /* Command that reproduces the run. */
+    char *saved_path;    /* Path of the saved failure, or NULL. */
 };
 
 /* Returns a summary in which nothing is known. */
@@ -58,6 +80,14 @@ struct diagnosis failed_run_diagnosis(const struct failed_run *run);
 /* Returns whether two runs have the same `id.what`, `hash` and `steps`. */
 bool failed_run_same_end(const struct failed_run *a,
                          const struct failed_run *b);
+
+/* Returns a hash of the run's steps and of the check that it failed, which does
+ * not depend on the names and lines of the source. Of a death, only the kind,
+ * the step and the node are known. Returns 0 if not even those are. */
+uint64_t failed_run_fingerprint(const struct failed_run *run);
+
+/* Returns whether the failure ended its run, which so tested nothing more. */
+bool failed_run_ends_early(const struct failed_run *run);
 
 /* Merges `other`, which ended in the same way, into `run`. Where texts differ,
  * it keeps the one that sorts first, so the order of merging is irrelevant. */

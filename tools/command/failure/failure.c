@@ -112,6 +112,17 @@ static bool may_have_become(const struct failure *old,
            (now->is_crash && error_line_extends(now->check, old->check));
 }
 
+bool failure_is_stall(const struct failure *failure)
+{
+    return failure->type == FAILURE_VIOLATION &&
+           strcmp(failure->what, sim_property_name(SIM_PROGRESS)) == 0;
+}
+
+const char *failure_lasting_check(const struct failure *failure)
+{
+    return failure->is_crash ? PROGRAM_CRASHED : failure_check_name(failure);
+}
+
 bool failure_equal(const struct failure *a, const struct failure *b)
 {
     if (may_have_become(a, b) || may_have_become(b, a)) {

@@ -113,6 +113,9 @@ void failure_of_death(struct failure *failure, const struct child_end *end);
 /* Returns whether the process was killed for taking too long. */
 bool failure_is_hang(const struct failure *failure);
 
+/* Returns whether the cluster made no progress. */
+bool failure_is_stall(const struct failure *failure);
+
 /* Returns whether a step of a program did not end. */
 bool failure_is_hung_program(const struct failure *failure);
 
@@ -142,6 +145,9 @@ const char *failure_identifier(const struct failure *failure);
 
 /* Returns the narrowest name that --allow takes: the check, rule or `what`. */
 const char *failure_check_name(const struct failure *failure);
+
+/* Returns that name without the line number of a program's crash. */
+const char *failure_lasting_check(const struct failure *failure);
 
 /* Returns whether its check, its rule or its `what` is among these names. A
  * broken rule does not waive other expectations that were missed. */

@@ -4,16 +4,25 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/hash.h"
+#include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "sim/base/utf8.h"
 #include "tools/command/cli/terminal.h"
+
+/* So many callers get past a setter, and past the helper that calls it. */
+#define MAX_CALLERS 3u
+
+/* A crash also has its statement, and its name has the callers of a helper. */
+#define MAX_CALLERS_OF_CRASH 1u
 
 /* Baselines and reports hold these keys: never change them. */
 static const char *const keys[IDENTITY_PARTS] = {
     [IDENTITY_CRASH] = "crash",         [IDENTITY_RULE] = "rule",
     [IDENTITY_STALL] = "stall",         [IDENTITY_CHECK] = "check",
     [IDENTITY_EXCHANGE] = "exchange",   [IDENTITY_FUNCTION] = "function",
-    [IDENTITY_STATEMENT] = "statement",
+    [IDENTITY_STATEMENT] = "statement", [IDENTITY_WAY] = "way",
+    [IDENTITY_INPUT] = "input",         [IDENTITY_CALLERS] = "callers",
 };
 
 /* Stores the words of `text`, which may be NULL, with single spaces. */
@@ -34,7 +43,7 @@ static void set_part(struct identity *identity, enum identity_part part,
     terminal_make_plain(identity->parts[part], TERMINAL_ONE_LINE);
 }
 
-static bool has_part(const struct identity *identity, enum identity_part part)
+bool identity_has(const struct identity *identity, enum identity_part part)
 {
     return identity->parts[part][0] != '\0';
 }
@@ -80,6 +89,48 @@ static bool is_condition(const char *line)
     return false;
 }
 
+void identity_remove_comments(char *line, bool is_python)
+{
+    char *to = line;
+    char quote = '\0';
+    for (const char *at = line; *at != '\0'; at++) {
+        if (quote != '\0') {
+            if (*at == '\\' && at[1] != '\0') {
+                *to++ = *at++;
+            } else if (*at == quote) {
+                quote = '\0';
+            }
+        } else if (is_python ? *at == '#' : strncmp(at, "//", 2) == 0) {
+            break;
+        } else if (!is_python && strncmp(at, "/*", 2) == 0) {
+            at = strstr(at + 2, "*/");
+            if (at == NULL) {
+                break;
+            }
+            at += 1 + strspn(at + 2, " ");
+            continue;
+        } else if (strchr("\"'`", *at) != NULL && strchr(at + 1, *at) != NULL) {
+            quote = *at;
+        }
+        *to++ = *at;
+    }
+    while (to > line && to[-1] == ' ') {
+        to--;
+    }
+    *to = '\0';
+}
+
+/* A comment of so many lines may stand between a statement and its condition.
+ */
+#define LINES_ABOVE 8u
+
+/* Returns whether the line is blank, or within a comment of C. */
+static bool has_no_code(const char *line)
+{
+    line += strspn(line, " ");
+    return line[0] == '\0' || (line[0] == '*' && strchr(" /", line[1]) != NULL);
+}
+
 /* Appends the frame's line, if it can be read. A function may have a bare
  * "abort();" or "panic(err)" twice, so the condition above that is added. */
 static void add_statement(struct sim_text *text,
@@ -88,34 +139,57 @@ static void add_statement(struct sim_text *text,
     if (frame->line < 2) {
         return;
     }
-    struct strvec source =
-        diagnosis_source_of(frame->file, frame->line - 1, frame->line);
-    if (source.count == 2) {
-        const char *line = source.items[1] + strspn(source.items[1], " ");
-        bool needs_condition =
-            strpbrk(line, " \"") == NULL && is_condition(source.items[0]);
-        sim_text_add(text, "%s%s %s", text->size > 0 ? " from " : "",
-                     needs_condition ? source.items[0] : "", line);
+    uint64_t first = frame->line > LINES_ABOVE ? frame->line - LINES_ABOVE : 1;
+    struct strvec source = diagnosis_source_of(frame->file, first, frame->line);
+    const char *ending = strrchr(frame->file, '.');
+    const char *above = "";
+    for (size_t i = 0; i < source.count; i++) {
+        char *line = (char *)source.items[i];
+        identity_remove_comments(line,
+                                 ending != NULL && strcmp(ending, ".py") == 0);
+        line += strspn(line, " ");
+        if (first + i == frame->line) {
+            bool needs_condition =
+                strpbrk(line, " \"") == NULL && is_condition(above);
+            sim_text_add(text, "%s%s %s", text->size > 0 ? " from " : "",
+                         needs_condition ? above : "", line);
+        }
+        above = has_no_code(line) ? above : line;
     }
     strvec_free(&source);
 }
 
+static void set_place(struct identity *identity,
+                      const struct diagnosis_location *stack,
+                      size_t max_callers)
+{
+    struct sim_text callers = {0};
+    for (size_t i = 1; i < stack->n_frames && i <= max_callers; i++) {
+        sim_text_add(&callers, "%s%s", i > 1 ? " < " : "",
+                     stack->frames[i].function);
+    }
+    set_part(identity, IDENTITY_FUNCTION, stack->frames->function);
+    set_part(identity, IDENTITY_CALLERS, callers.bytes);
+    free(callers.bytes);
+}
+
 /* The statement takes the place of the line number, which tells two crashes in
- * one function apart. A loop has none, because it is stopped at any line. */
+ * one function apart. */
 static void identify_crash(struct identity *identity, const struct failure *id,
                            const struct diagnosis_location *stack)
 {
     const char *name = id->site[0] != '\0' ? id->site : failure_identifier(id);
     set_part(identity, IDENTITY_CRASH, name);
     remove_line_numbers(identity->parts[IDENTITY_CRASH]);
-    if (stack == NULL) {
-        return;
-    }
 
-    set_part(identity, IDENTITY_FUNCTION, stack->frames->function);
-    if (failure_is_hang(id) || failure_is_hung_program(id)) {
+    /* The stack of a hang may be a sample at an arbitrary time. */
+    if (failure_is_hang(id) && !failure_is_slow_run(id)) {
+        set_part(identity, IDENTITY_CRASH, IDENTITY_HANG);
+    }
+    if (stack == NULL || failure_is_hang(id) || failure_is_hung_program(id)) {
         return;
     }
+    set_place(identity, stack, MAX_CALLERS_OF_CRASH);
 
     /* The name has the callers of a helper, such as a logger's panic. */
     struct sim_text statements = {0};
@@ -138,10 +212,12 @@ static void identify_violation(struct identity *identity,
      * varies. Without lines, a library cannot be told from its adapter. */
     bool is_harm = diagnosis->led_there && diagnosis->rule == NULL;
     if (guilty != NULL && guilty->frames->line > 0 && !is_harm) {
-        set_part(identity, IDENTITY_FUNCTION, guilty->frames->function);
+        set_place(identity, guilty, MAX_CALLERS);
     }
     if (diagnosis->led_there && diagnosis->rule != NULL) {
         set_part(identity, IDENTITY_RULE, diagnosis->rule);
+        set_part(identity, IDENTITY_WAY, diagnosis->way);
+        set_part(identity, IDENTITY_INPUT, diagnosis->input);
         return;
     }
 
@@ -182,6 +258,56 @@ struct identity identity_of(const struct failed_run *run)
     return identity;
 }
 
+struct identity identity_of_format_1(const struct identity *identity)
+{
+    struct identity coarse = *identity;
+    set_part(&coarse, IDENTITY_WAY, NULL);
+    set_part(&coarse, IDENTITY_INPUT, NULL);
+    set_part(&coarse, IDENTITY_CALLERS, NULL);
+    return coarse;
+}
+
+bool identity_needs_trace(const struct failed_run *run, bool is_program)
+{
+    const struct identity identity = identity_of(run);
+    return run->id.type != FAILURE_NOT_REPEATABLE &&
+           (identity_has(&identity, IDENTITY_RULE) ||
+            (is_program && failure_is_stall(&run->id)));
+}
+
+uint64_t identity_signature(const struct failed_run *run)
+{
+    /* A broken rule that did no harm has no guilty step until it is traced. */
+    struct identity identity = identity_of(run);
+    if (run->id.rule[0] != '\0') {
+        identity = identity_of_format_1(&identity);
+    }
+
+    const char *check = failure_lasting_check(&run->id);
+    struct sim_hash hash = {0};
+    sim_hash_word(&hash, sim_hash_of(check, strlen(check)));
+    for (enum identity_part i = 0; i < IDENTITY_FUNCTION; i++) {
+        sim_hash_word(
+            &hash, sim_hash_of(identity.parts[i], strlen(identity.parts[i])));
+    }
+    return sim_hash_value(&hash) | 1;
+}
+
+char *identity_guilty_statement(const struct failed_run *run)
+{
+    struct diagnosis diagnosis = failed_run_diagnosis(run);
+    const struct diagnosis_location *stack = &diagnosis.statement.location;
+    struct sim_text text = {0};
+    struct identity identity;
+    if (stack->n_frames > 0) {
+        add_statement(&text, stack->frames);
+    }
+    set_part(&identity, IDENTITY_STATEMENT, text.bytes);
+    free(text.bytes);
+    diagnosis_clear(&diagnosis);
+    return sim_strdup(identity.parts[IDENTITY_STATEMENT]);
+}
+
 bool identity_is_empty(const struct identity *identity)
 {
     return identity_compare(identity, &(struct identity){0}) == 0;
@@ -189,9 +315,9 @@ bool identity_is_empty(const struct identity *identity)
 
 bool identity_is_ambiguous(const struct identity *identity)
 {
-    return !has_part(identity, IDENTITY_STATEMENT) &&
-           !(has_part(identity, IDENTITY_RULE) &&
-             has_part(identity, IDENTITY_FUNCTION));
+    return !identity_has(identity, IDENTITY_STATEMENT) &&
+           !(identity_has(identity, IDENTITY_RULE) &&
+             identity_has(identity, IDENTITY_FUNCTION));
 }
 
 int identity_compare(const struct identity *a, const struct identity *b)
@@ -206,7 +332,8 @@ int identity_compare(const struct identity *a, const struct identity *b)
 bool identity_is_alike(const struct identity *a, const struct identity *b)
 {
     for (enum identity_part i = 0; i < IDENTITY_PARTS; i++) {
-        if (i != IDENTITY_FUNCTION && strcmp(a->parts[i], b->parts[i]) != 0) {
+        if (i != IDENTITY_FUNCTION && i != IDENTITY_CALLERS &&
+            strcmp(a->parts[i], b->parts[i]) != 0) {
             return false;
         }
     }
@@ -215,15 +342,18 @@ bool identity_is_alike(const struct identity *a, const struct identity *b)
 
 bool identity_fits(const struct identity *run, const struct identity *cause)
 {
-    return has_part(run, IDENTITY_FUNCTION) ? identity_compare(run, cause) == 0
-                                            : identity_is_alike(run, cause);
+    if (identity_has(run, IDENTITY_FUNCTION)) {
+        return identity_compare(run, cause) == 0;
+    }
+    const struct identity coarse = identity_of_format_1(cause);
+    return identity_is_alike(run, cause) || identity_is_alike(run, &coarse);
 }
 
 bool identity_is_symptom(const struct identity *identity)
 {
-    return !has_part(identity, IDENTITY_CRASH) &&
-           !has_part(identity, IDENTITY_RULE) &&
-           !has_part(identity, IDENTITY_FUNCTION);
+    return !identity_has(identity, IDENTITY_CRASH) &&
+           !identity_has(identity, IDENTITY_RULE) &&
+           !identity_has(identity, IDENTITY_FUNCTION);
 }
 
 char *identity_describe(const struct identity *identity)
@@ -231,7 +361,7 @@ char *identity_describe(const struct identity *identity)
     struct sim_text text = {0};
     sim_text_put(&text, "");
     for (enum identity_part i = 0; i < IDENTITY_PARTS; i++) {
-        if (has_part(identity, i)) {
+        if (identity_has(identity, i)) {
             sim_text_add(&text, "%s%s %s", text.size > 0 ? ", " : "", keys[i],
                          identity->parts[i]);
         }
@@ -239,25 +369,25 @@ char *identity_describe(const struct identity *identity)
     return text.bytes;
 }
 
-void identity_put(struct sim_json_writer *json, const struct identity *identity)
+void identity_put(struct sim_json_writer *json, const char *key,
+                  const struct identity *identity)
 {
     if (identity_is_empty(identity)) {
         return;
     }
-    sim_json_open_object(json, "identity");
+    sim_json_open_object(json, key);
     for (size_t i = 0; i < IDENTITY_PARTS; i++) {
         json_put_if_any(json, keys[i], identity->parts[i]);
     }
     sim_json_close_object(json);
 }
 
-bool identity_read(struct identity *identity, const cJSON *object)
+bool identity_read(struct identity *identity, const cJSON *member)
 {
-    const cJSON *member = json_member(object, "identity");
     int n_read = 0;
     for (enum identity_part i = 0; i < IDENTITY_PARTS; i++) {
         set_part(identity, i, json_text(member, keys[i]));
-        n_read += has_part(identity, i);
+        n_read += identity_has(identity, i);
     }
     return n_read > 0 && n_read == cJSON_GetArraySize(member);
 }

@@ -37,6 +37,14 @@ struct driver_worker {
     struct pool_limits limits;
 };
 
+enum exit_code driver_exit_code(enum driver_end end)
+{
+    if (end == DRIVER_INTERRUPTED) {
+        return EXIT_INTERRUPTED;
+    }
+    return end == DRIVER_GIVEN_UP ? EXIT_BAD_INPUT : EXIT_AS_EXPECTED;
+}
+
 bool driver_can_afford(uint32_t n_workers)
 {
     uint32_t most = pool_afford(n_workers);
@@ -47,14 +55,26 @@ bool driver_can_afford(uint32_t n_workers)
     return most >= n_workers;
 }
 
+static bool is_only_late(const struct driver *driver)
+{
+    return driver->end == DRIVER_GIVEN_UP && !driver->has_printed_problem;
+}
+
+bool driver_takes(const struct driver *driver, const struct job *job)
+{
+    return driver->end == DRIVER_DONE ||
+           (job != NULL && job->examines && is_only_late(driver));
+}
+
 /* If only the time is up, a run with a slow step goes on: it may be endless. */
 static void end_all(struct driver *driver, enum driver_end end)
 {
-    bool waits = end == DRIVER_GIVEN_UP && !driver->has_printed_problem;
     driver->end = end;
     for (uint32_t i = 0; i < driver->n_submitted; i++) {
-        if (!waits || strstr(pool_complaint(driver->pool, i),
-                             PROGRAM_SLOW_STEP) == NULL) {
+        bool waits =
+            is_only_late(driver) &&
+            strstr(pool_complaint(driver->pool, i), PROGRAM_SLOW_STEP) != NULL;
+        if (!waits && !driver_takes(driver, driver->workers[i].job)) {
             pool_stop(driver->pool, i);
         }
     }
@@ -121,7 +141,7 @@ static uint32_t submit(struct driver *driver, struct driver_worker worker,
     SIM_PUSH(driver->workers, driver->n_submitted, driver->capacity, worker);
     driver->n_open++;
     worker.job->n_workers++;
-    if (driver->end != DRIVER_DONE) {
+    if (!driver_takes(driver, worker.job)) {
         pool_stop(driver->pool, number);
     }
     return number;
@@ -147,7 +167,7 @@ static void ask_for_last_steps(struct driver *driver, struct job *job,
     struct driver_worker worker = {job, death, .limits = job->limits};
     assert(death != NULL);
     memcpy(request.draws, death->draws, DRAWS_SIZE);
-    request.continue_after = death->continue_after;
+    request.continuation = death->continuation;
     request.keep_going = false;
     request.failures = NULL;
     request.verbose = true;
@@ -253,15 +273,25 @@ static void give_next_job(struct driver *driver, uint32_t number)
 
 /* --- outcomes ------------------------------------------------------------- */
 
-/* Returns the checks that the job's present run has gone on after so far. */
-static uint32_t survived_checks(const struct job *job)
+static uint32_t mask_of(const struct failed_run *failure)
 {
-    uint32_t checks = job->request.continue_after;
+    return sim_survivable_mask(sim_check_named(failure->id.check));
+}
+
+/* Returns what the job's present run has to go on after to reach a failure.
+ * The kinds of message matter only if it has failed the same check before. */
+static struct sim_continuation continuation_to(const struct job *job,
+                                               const struct failed_run *failure)
+{
+    struct sim_continuation all = job->request.continuation;
     for (size_t i = 0; i < job->earlier.n_survived; i++) {
-        checks |= sim_survivable_mask(
-            sim_check_named(job->earlier.survived[i].id.check));
+        all.checks |= mask_of(&job->earlier.survived[i]);
+        all.messages |= job->earlier.survived[i].survived_at;
     }
-    return checks;
+    if ((all.checks & mask_of(failure)) == 0) {
+        all.messages = 0;
+    }
+    return all;
 }
 
 /* Keeps the failure until the worker has made its run again, past it. */
@@ -269,7 +299,7 @@ static void keep_survived(struct job *job, struct outcome *outcome)
 {
     struct outcome *earlier = &job->earlier;
     struct failed_run failure = failed_run_copy(outcome->failure);
-    failure.continue_after = survived_checks(job);
+    failure.continuation = continuation_to(job, &failure);
     SIM_PUSH(earlier->survived, earlier->n_survived, earlier->survived_capacity,
              failure);
     outcome_clear(outcome);
@@ -289,7 +319,7 @@ static bool yield(struct driver *driver, uint32_t number,
     if (failed) {
         outcome->failure->seed = outcome->seed;
         memcpy(outcome->failure->draws, job->draws, DRAWS_SIZE);
-        outcome->failure->continue_after = survived_checks(job);
+        outcome->failure->continuation = continuation_to(job, outcome->failure);
     }
     outcome->survived = job->earlier.survived;
     outcome->n_survived = job->earlier.n_survived;
@@ -298,8 +328,10 @@ static bool yield(struct driver *driver, uint32_t number,
         seeds.first == seeds.last && outcome->file + 1 == job->n_files;
     job->n_done++;
     job->was_terminated = false;
-    driver->n_runs++;
-    driver->n_failed += failed ? 1 : 0;
+    if (!job->examines) {
+        driver->n_runs++;
+        driver->n_failed += failed ? 1 : 0;
+    }
     bool goes_on =
         job->take(job, outcome) && !(failed && job->request.until_failure);
     job->is_over = is_last || !goes_on;

@@ -37,6 +37,9 @@ struct job {
     /* Its worker may have done other jobs, and go on to more. Only for a node
      * that keeps nothing from one run to the next. */
     bool shares_worker;
+    /* It examines an earlier run. So it is not counted, and is still done when
+     * the time is up. */
+    bool examines;
     enum job_refusal refusal;
     /* Whether the seed of a death is run again, alone, to add the end of its
      * trace to the failure. The job then keeps the failure until its end. */
@@ -64,6 +67,9 @@ enum driver_end {
     DRIVER_GIVEN_UP, /* by driver_give_up() */
     DRIVER_INTERRUPTED,
 };
+
+/* Returns the exit code for an error or an interrupt, and otherwise 0. */
+enum exit_code driver_exit_code(enum driver_end end);
 
 struct driver_worker;
 
@@ -95,6 +101,9 @@ bool driver_can_afford(uint32_t n_workers);
 
 /* Runs all jobs to their end or an interrupt, and calls each one's `end`. */
 enum driver_end driver_run(struct driver *driver);
+
+/* Returns whether the job, which may be NULL, would still be done. */
+bool driver_takes(const struct driver *driver, const struct job *job);
 
 /* For callbacks: adds a job, which comes before those of `next`. */
 void driver_add(struct driver *driver, struct job *job);

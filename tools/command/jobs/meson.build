@@ -1,5 +1,6 @@
 command_sources += files(
   'driver.c',
+  'examination.c',
   'outcome.c',
   'plan.c',
   'plan_options.c',

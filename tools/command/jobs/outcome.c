@@ -30,6 +30,20 @@ enum failure_type outcome_type(const struct outcome *outcome)
     return outcome->failure != NULL ? outcome->failure->id.type : FAILURE_NONE;
 }
 
+struct failed_run *outcome_failure_at(const struct outcome *outcome,
+                                      size_t index)
+{
+    if (index < outcome->n_survived) {
+        return &outcome->survived[index];
+    }
+    return index == outcome->n_survived ? outcome->failure : NULL;
+}
+
+bool outcome_ends_early(const struct outcome *outcome)
+{
+    return outcome->failure != NULL && failed_run_ends_early(outcome->failure);
+}
+
 struct failed_run outcome_summary(const struct outcome *outcome)
 {
     struct failed_run run = failed_run_new();
@@ -71,6 +85,7 @@ void outcome_clear(struct outcome *outcome)
 /* No row is required, because workers of older releases write fewer members. */
 static const struct field outcome_fields[] = {
     {"hash", FIELD_CHARS, AT(hash)},
+    {"nodes", FIELD_NUMBER, AT(nodes)},
     {"unsynced_folder", FIELD_CHARS, AT(unsynced_folder)},
     {"idle", FIELD_FLAG, AT(was_idle)},
     {"struck_steps", FIELD_HASH, AT(struck.steps)},
@@ -162,6 +177,7 @@ static bool read_failure(const cJSON *line, const char *verdict,
     }
     read_rule_violations(json_member(line, "breaches"), failure);
     failure->is_survived = cJSON_IsTrue(json_member(line, "continues"));
+    failure->survived_at = sim_message_mask(json_text(line, "continues_at"));
     if (cJSON_IsTrue(json_member(line, "diagnosed"))) {
         struct diagnosis diagnosis = diagnosis_read(line);
         failed_run_set_diagnosis(failure, &diagnosis);

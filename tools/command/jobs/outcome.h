@@ -37,6 +37,7 @@ struct outcome {
     /* The earlier failures that the run went on after, in order. Owned. */
     struct failed_run *survived;
     size_t n_survived, survived_capacity;
+    uint64_t nodes;           /* Size of the cluster; 0 after a death. */
     uint64_t steps;           /* Simulated events. */
     char hash[RUN_HASH_SIZE]; /* Hash of all steps; "" after a death. */
     uint64_t cpu_us;          /* Worker's processor time at the run's end. */
@@ -91,6 +92,13 @@ void outcome_add_last_steps(struct failed_run *death,
 
 /* Returns the type of its failure, or FAILURE_NONE. */
 enum failure_type outcome_type(const struct outcome *outcome);
+
+/* Returns each of the run's failures in order, and NULL after the last. */
+struct failed_run *outcome_failure_at(const struct outcome *outcome,
+                                      size_t index);
+
+/* Returns whether a failure ended the run, which so tested nothing more. */
+bool outcome_ends_early(const struct outcome *outcome);
 
 /* Returns a new failed_run into which only seed, steps and hash are copied. */
 struct failed_run outcome_summary(const struct outcome *outcome);

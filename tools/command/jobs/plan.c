@@ -30,7 +30,7 @@ struct pending {
     struct job job;
     struct planner *planner;
     struct plan_batch batch;
-    bool has_ended;
+    size_t n_open; /* its own job and its examinations, until they end */
     struct pending *next;
 };
 
@@ -49,12 +49,13 @@ static bool take_outcome(struct job *self, struct outcome *outcome)
            !failure_is_hang(&outcome->failure->id);
 }
 
-static void end_batch(struct job *self)
+/* Notes that the job of a batch, or one of its examinations, has ended. */
+static void end_part(struct job *self)
 {
     struct pending *pending = (struct pending *)self;
     struct planner *planner = pending->planner;
-    pending->has_ended = true;
-    while ((pending = planner->first) != NULL && pending->has_ended) {
+    pending->n_open--;
+    while ((pending = planner->first) != NULL && pending->n_open == 0) {
         struct plan_batch *batch = &pending->batch;
         planner->first = pending->next;
         if (planner->driver.end != DRIVER_STOPPED) {
@@ -67,6 +68,21 @@ static void end_batch(struct job *self)
         remark_counts_clear(&batch->remarks);
         free(pending);
     }
+}
+
+static void end_batch(struct job *self)
+{
+    struct pending *pending = (struct pending *)self;
+    struct planner *planner = pending->planner;
+    struct plan_batch *batch = &pending->batch;
+    const struct examiner *examiner =
+        planner->plan->items[batch->item].examiner;
+    for (size_t i = 0; examiner != NULL && i < batch->n_outcomes; i++) {
+        pending->n_open++;
+        examination_begin(examiner, &planner->driver, self, &batch->outcomes[i],
+                          end_part);
+    }
+    end_part(self);
 }
 
 /* --- the next batch ------------------------------------------------------- */
@@ -145,6 +161,7 @@ static struct job *begin_batch(struct planner *planner,
     pending->job.request.seeds =
         (struct option_seeds){.given = true, .range = batch->seeds};
     pending->planner = planner;
+    pending->n_open = 1;
     pending->batch = *batch;
     pending->batch.outcomes = sim_calloc(n_seeds, sizeof(struct outcome));
     *(planner->first == NULL ? &planner->first : &planner->last->next) =

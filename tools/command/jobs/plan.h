@@ -11,6 +11,7 @@
 #define TOOLS_PLAN_H
 
 #include "tools/command/jobs/driver.h"
+#include "tools/command/jobs/examination.h"
 
 /* The rounds in which an item has a batch; all zero means every round. */
 struct plan_turns {
@@ -26,6 +27,8 @@ struct plan_item {
     bool is_scratch;     /* `path` is deleted when the command ends */
     uint32_t batch_size; /* seeds per batch; 0: the default */
     struct plan_turns turns;
+    /* Unless NULL, `take` gets each failure only after its examination. */
+    const struct examiner *examiner;
 };
 
 /* Some seeds of an item. */

@@ -263,6 +263,17 @@ static enum exit_code choose(const char *word,
     return code;
 }
 
+bool node_exists(const char *word)
+{
+    if (node_is_builtin(word) || launch_kind_of(word) != LAUNCH_NONE) {
+        return true;
+    }
+    char *path = adapters_find(word);
+    bool exists = path != NULL && access(path, R_OK) == 0;
+    free(path);
+    return exists;
+}
+
 bool node_prepare_process(char **argv)
 {
     sanitizer_keep_arguments(argv);

@@ -28,9 +28,12 @@ void node_prepare_saved(const char *word);
  * it does not implement the interface of sim/node.h. */
 enum exit_code node_load(const char *word, const struct sim_node_type **type);
 
-/* Does the same for the value in the saved failure at `path`. The user must
- * have agreed to run it; otherwise the result is EXIT_BAD_INPUT. `program` and
- * `command` are as they were typed: "raftsim", "replay". */
+/* Returns whether the word names anything that node_load() would try. */
+bool node_exists(const char *word);
+
+/* Does what node_load() does for the value in the saved failure at `path`. The
+ * user must have agreed to run it; otherwise the result is EXIT_BAD_INPUT.
+ * `program` and `command` are as they were typed: "raftsim", "replay". */
 enum exit_code node_load_saved(const char *word, const char *path,
                                const char *program, const char *command,
                                const struct sim_node_type **type);

@@ -46,8 +46,9 @@ struct report {
     const struct lines *line_coverage; /* Source lines that ran, or NULL. */
     const struct program_cost *cost;   /* Where its time went, or NULL. */
     const struct diagnosis *diagnosis; /* That of --identify or --diagnose. */
-    bool continues;  /* The run is made again, past the check that it failed. */
-    bool strict;     /* --strict: remarks make the run fail. */
+    bool continues; /* The run is made again, past the check that it failed. */
+    const char *continues_at; /* Only at this kind of message, unless NULL. */
+    bool strict;              /* --strict: remarks make the run fail. */
     bool is_quiet;   /* Only the failure and the verdict are printed. */
     bool is_allowed; /* The run failed, and --allow waives that. */
     bool is_short;   /* A failure fits on a screen, and a pass has no table. */

@@ -384,6 +384,7 @@ static void put_ending(struct sim_json_writer *json,
         diagnosis_clear(&diagnosis);
     }
     json_put_if_true(json, "continues", report->continues);
+    json_put_if_any(json, "continues_at", report->continues_at);
     json_put_if_any(json, "kept", report->saved_path);
     if (report->replay != NULL) {
         put_replay_result(json, report->replay);

@@ -180,6 +180,29 @@ static void write_continue_after(const void *field, struct strvec *values)
 const struct option_type request_continue_after = {
     .read = read_continue_after, .write = write_continue_after};
 
+static bool read_continue_at(const struct option_row *row, const char *text,
+                             void *field)
+{
+    uint32_t kind = sim_message_mask(text);
+    *(uint32_t *)field |= kind;
+    return kind != 0 ||
+           options_refuse(row->name, text,
+                          "expected a kind of message, such as vote_request");
+}
+
+static void write_continue_at(const void *field, struct strvec *values)
+{
+    for (enum sim_message_kind kind = 0; kind < SIM_MESSAGE_KIND_COUNT;
+         kind++) {
+        if ((*(const uint32_t *)field >> kind & 1) != 0) {
+            strvec_add(values, "%s", sim_message_kind_name(kind));
+        }
+    }
+}
+
+const struct option_type request_continue_at = {.read = read_continue_at,
+                                                .write = write_continue_at};
+
 static bool read_set(const struct option_row *row, const char *text,
                      void *field)
 {
@@ -321,32 +344,43 @@ static char *expect_rules(char *bytes, size_t *size)
     return take_edited(&json, &text, bytes, size);
 }
 
-/* Adds the checks to those that the scenario goes on after. */
-static char *add_continue_after(uint32_t checks, char *bytes, size_t *size)
+/* Adds the names that `type` has for the mask to the list `key`. */
+static char *add_to_list(const char *key, const struct option_type *type,
+                         uint32_t mask, char *bytes, size_t *size)
 {
     struct sim_json json = {0};
     struct sim_text text = {0};
-    if (checks != 0 && sim_json_open(&json, bytes, *size)) {
+    if (mask != 0 && sim_json_open(&json, bytes, *size)) {
         const struct sim_json_value *top = sim_json_top(&json);
-        const struct sim_json_value *there =
-            sim_json_member(&json, top, "continue_after");
+        const struct sim_json_value *there = sim_json_member(&json, top, key);
+        struct strvec names = {0};
+        type->write(&mask, &names);
         if (there != NULL && there->kind == SIM_JSON_LIST) {
             SIM_JSON_FOR_EACH (each, &json, there) {
-                checks |=
-                    sim_survivable_mask(sim_check_named(sim_json_string(each)));
+                const char *name = sim_json_string(each);
+                if (name != NULL && !strvec_has(&names, name)) {
+                    strvec_add(&names, "%s", name);
+                }
             }
         }
 
-        struct strvec names = {0};
         struct sim_json_writer member = {0};
-        write_continue_after(&checks, &names);
-        json_put_strings(&member, "continue_after", &names);
+        json_put_strings(&member, key, &names);
         sim_json_put_end(&member);
         set(&text, bytes, top, there, member.text);
         free(member.text);
         strvec_free(&names);
     }
     return take_edited(&json, &text, bytes, size);
+}
+
+static char *add_continuation(struct sim_continuation continuation, char *bytes,
+                              size_t *size)
+{
+    bytes = add_to_list("continue_after", &request_continue_after,
+                        continuation.checks, bytes, size);
+    return add_to_list("continue_at", &request_continue_at,
+                       continuation.messages, bytes, size);
 }
 
 /* Gives a scenario without a description the name of its file as one. It goes
@@ -552,7 +586,7 @@ char *run_request_edit(const struct run_request *request, const char *path,
     if (request->portable || request->election_timeout_us > 0) {
         bytes = adapt(request, bytes, size);
     }
-    bytes = add_continue_after(request->continue_after, bytes, size);
+    bytes = add_continuation(request->continuation, bytes, size);
     return request->rules ? expect_rules(bytes, size) : bytes;
 }
 
@@ -576,8 +610,8 @@ struct input_text run_request_instantiate(const struct run_request *request,
     struct input_text made =
         draws_make(own.bytes != NULL ? &own : text, seed, draws);
     free((char *)own.bytes);
-    made.bytes = add_continue_after(request->continue_after, (char *)made.bytes,
-                                    &made.size);
+    made.bytes =
+        add_continuation(request->continuation, (char *)made.bytes, &made.size);
     return made;
 }
 

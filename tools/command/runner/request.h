@@ -10,6 +10,7 @@
 
 #include <stddef.h>
 
+#include "sim/check/survivable.h"
 #include "sim/simulation.h"
 #include "tools/command/cli/command.h"
 #include "tools/command/cli/option_types.h"
@@ -40,8 +41,9 @@ struct run_request {
     char draws[DRAWS_SIZE];         /* Seeds of random settings, or "". */
     bool until_failure;             /* Whether to stop at the first failure. */
     struct option_seeds seeds;      /* The range of seeds to run. */
-    uint32_t continue_after;        /* Checks to go on after (survivable.h). */
+    struct sim_continuation continuation; /* The failures to go on after. */
     bool keep_going; /* Whether to repeat a run past each survivable check. */
+    bool by_message; /* Whether to do that for each kind of message. */
     bool identify;   /* Whether JSON has each failure's guilty step. */
     bool diagnose;   /* Whether it also has the guilty statement. */
     bool guided;     /* Whether coverage steers later runs. */
@@ -58,7 +60,7 @@ struct run_request {
 /* Parsers and printers: request_node is for the field `node`, and so on. */
 extern const struct option_type request_node, request_without, request_draws,
     request_seeds, request_set, request_allow, request_election_timeout,
-    request_continue_after;
+    request_continue_after, request_continue_at;
 
 /* The options, in the order in which help pages and command lines list them. */
 static const struct option_row run_request_rows[] = {
@@ -108,6 +110,7 @@ static const struct option_row run_request_rows[] = {
              "seeds, but an implementation that follows other rules fails "
              "although it does no harm."},
     {.name = "allow",
+     .abbreviations = {"a"},
      .value = "CHECK",
      .type = &request_allow,
      .offset = offsetof(struct run_request, allow),
@@ -122,14 +125,24 @@ static const struct option_row run_request_rows[] = {
     {.name = "continue-after",
      .value = "CHECK",
      .type = &request_continue_after,
-     .offset = offsetof(struct run_request, continue_after),
+     .offset = offsetof(struct run_request, continuation.checks),
      .forwarding = FORWARD_TO_REPRO,
      .commands = "run shrink explain view",
      .help = "Go on after this check has failed, as a test with a baseline "
              "does, and as \"continue_after\" in a scenario does. That is "
              "possible only for checks that find a risk and not yet damage. "
              "May be given several times."},
+    {.name = "only-at",
+     .value = "MESSAGE",
+     .type = &request_continue_at,
+     .offset = offsetof(struct run_request, continuation.messages),
+     .forwarding = FORWARD_TO_REPRO,
+     .commands = "run shrink explain view",
+     .help = "With --continue-after: go on only if the node was sending or "
+             "handling this kind of message, as \"continue_at\" in a scenario "
+             "does. May be given several times."},
     {.name = "portable",
+     .abbreviations = {"p"},
      OPTION_FIELD(struct run_request, portable),
      .forwarding = FORWARD_TO_REPRO,
      .commands = "run sweep shrink explain view measure",
@@ -330,6 +343,12 @@ static const struct option_row run_request_rows[] = {
      .help = "With --json: if a run fails a check that it can go on after, "
              "report that with \"continues\": true, and make the run again "
              "with --continue-after."},
+    {.name = "per-message",
+     OPTION_FIELD(struct run_request, by_message),
+     .forwarding = FORWARD_TO_WORKERS,
+     .commands = "run",
+     .help = "With --keep-going: also report the first failure at each further "
+             "kind of message, which \"continues_at\" names."},
     {.name = "quiet",
      .letter = 'q',
      OPTION_FIELD(struct run_request, quiet),
@@ -388,7 +407,7 @@ bool run_request_composes(const char *path);
 bool run_request_is_fixed(const char *command, const char *path);
 
 /* Returns a copy of the scenario `text` (free its `bytes`) with the choices of
- * `draws`, if any, made, and with the request's `continue_after`. A "compose":
+ * `draws`, if any, made, and with the request's `continuation`. A "compose":
  * true one is generated anew for `seed`. */
 struct input_text run_request_instantiate(const struct run_request *request,
                                           const char *path,

@@ -78,3 +78,25 @@ double rates_chance_of_rise(const struct rates_stratum *strata, size_t count,
     free(chances);
     return chance;
 }
+
+double rates_chance_of_share(const struct rates_stratum *rates)
+{
+    if (rates->old_runs == 0 || rates->new_runs == 0) {
+        return 1;
+    }
+    uint64_t hits = rates->old_hits + rates->new_hits;
+    double share = (double)rates->new_runs /
+                   ((double)rates->old_runs + (double)rates->new_runs);
+    if ((double)rates->new_hits <= share * (double)hits) {
+        return 1; /* It is at least a half, and its sum would be long. */
+    }
+
+    double chance = 0;
+    double term = 1;
+    for (uint64_t k = rates->new_hits; k <= hits && term > NEGLIGIBLE; k++) {
+        term = exp(log_choose(hits, k) + (double)k * log(share) +
+                   (double)(hits - k) * log1p(-share));
+        chance += term;
+    }
+    return chance;
+}

@@ -18,4 +18,10 @@ struct rates_stratum {
 double rates_chance_of_rise(const struct rates_stratum *strata, size_t count,
                             double odds_ratio);
 
+/* Returns an upper bound on the chance that so many of all hits or more are new
+ * ones, if each run is as likely to have one. For runs in pairs, of which only
+ * those count in which one side alone has a hit, that is McNemar's exact test.
+ * Here a set may have more hits than runs. */
+double rates_chance_of_share(const struct rates_stratum *rates);
+
 #endif

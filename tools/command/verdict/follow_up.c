@@ -1,16 +1,12 @@
 /* Attacks the runs of `raftsim test` that broke a safety rule without harm:
  * adds faults, or provokes the same on a new cluster, until a property is
- * violated (harm). Also keeps the temporary files, and frees the test. */
-#include <errno.h>
+ * violated (harm). Also frees the test. */
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "sim/base/memory.h"
-#include "sim/base/text.h"
-#include "tools/command/cli/atomic_file.h"
+#include "tools/command/cli/scratch.h"
 #include "tools/command/cli/strvec.h"
-#include "tools/command/cli/terminal.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/failure/identity.h"
 #include "tools/command/runner/request.h"
@@ -152,8 +148,8 @@ static bool has_origin(const struct test *test, const char *rule)
  * none. They would take much of the search's time. */
 static bool needs_attacks(const struct test *test, const char *rule)
 {
-    bool is_old = test->is_past_floor && !test->baseline.updates &&
-                  strvec_has(&test->baseline.broken_rules, rule);
+    bool is_old = test->is_past_floor && !test->reference.baseline.updates &&
+                  strvec_has(&test->reference.baseline.broken_rules, rule);
     return !strvec_has(&test->request.allow, rule) &&
            !(is_old && has_origin(test, rule));
 }
@@ -178,49 +174,11 @@ void test_note_broken_rules(struct test *test, const struct test_source *source,
 
 /* --- files ---------------------------------------------------------------- */
 
-const char *test_scratch_folder(struct test *test)
-{
-    if (test->scratch != NULL) {
-        return test->scratch;
-    }
-    const char *parent = getenv("TMPDIR");
-    char *path =
-        sim_format("%s/raftsim-XXXXXX",
-                   parent != NULL && *parent != '\0' ? parent : "/tmp");
-    test->scratch = mkdtemp(path);
-    if (test->scratch == NULL) {
-        complain("cannot make the folder %s: %s; set TMPDIR to a folder that "
-                 "can be written",
-                 path, strerror(errno));
-        free(path);
-    }
-    return test->scratch;
-}
-
-const char *test_write_scratch(struct test *test, const char *name,
-                               const char *text)
-{
-    struct strvec *files = &test->scratch_files;
-    if (test_scratch_folder(test) == NULL) {
-        return NULL;
-    }
-    strvec_add(files, "%s/%s-%zu.json", test->scratch, name, files->count + 1);
-    const char *path = files->items[files->count - 1];
-    return atomic_file_write(path, text, strlen(text)) ? path : NULL;
-}
-
 void test_clear(struct test *test)
 {
-    for (size_t i = 0; i < test->scratch_files.count; i++) {
-        unlink(test->scratch_files.items[i]);
-    }
-    if (test->scratch != NULL) {
-        rmdir(test->scratch);
-    }
-    strvec_free(&test->scratch_files);
-    free(test->scratch);
+    reference_clear(&test->reference);
+    scratch_clear(&test->scratch);
     free(test->broken_rules);
-    baseline_clear(&test->baseline);
     test_plan_clear(&test->plan);
     test_verdict_clear(&test->verdict);
 }
@@ -258,7 +216,7 @@ static bool add_appended_attack(struct attack_series *series,
         char *text = test_attack_append(base, origin->seed, &origin->violation,
                                         plan, rival);
         source.file =
-            text != NULL ? test_write_scratch(test, name, text) : NULL;
+            text != NULL ? scratch_write(&test->scratch, name, text) : NULL;
         good = text == NULL || source.file != NULL;
         if (source.file != NULL) {
             test_stage_add(&series->stage, source, origin->seed, 1);
@@ -308,15 +266,16 @@ static void add_new_cluster_attacks(struct attack_series *series)
     }
 }
 
-/* Returns whether an attack ran into a known cause that is not about its rule.
- * That must not end the attacks on what may be a new defect. */
+/* Returns whether an attack ran into a harm that the other build has in the
+ * same run, or into one that may be old and is not about its rule. That must
+ * not end the attacks on what may be a new defect. */
 static bool is_other_known_cause(const struct attack_series *series,
                                  const struct failed_run *failure)
 {
-    const struct baseline *baseline = &series->stage.test->baseline;
     const struct identity identity = identity_of(failure);
-    return (baseline->updates || baseline_find(baseline, &identity) != NULL) &&
-           strcmp(identity.parts[IDENTITY_RULE], series->rule) != 0;
+    return failure->examined.comparison == COMPARISON_IDENTICAL ||
+           (reference_is_given(&series->stage.test->reference) &&
+            strcmp(identity.parts[IDENTITY_RULE], series->rule) != 0);
 }
 
 /* Takes the outcome of an attack, and returns whether to go on. Nearly every

@@ -85,13 +85,14 @@ char *test_verdict_json(const struct test_verdict *verdict)
 {
     struct sim_json_writer *json = &(struct sim_json_writer){.text = NULL};
     causes_begin_report(json, FILE_VERDICT);
-    const char *word = test_n_failing_causes(verdict) > 0 ? "failed" : "passed";
     sim_json_put_text(json, "verdict",
-                      test_verdict_is_undecided(verdict) ? "undecided" : word);
-    sim_json_put_number(json, "exit_code", test_verdict_exit_code(verdict));
+                      decision_label(&verdict->decision, false).name);
+    sim_json_put_number(json, "exit_code", verdict->decision.exit_code);
     sim_json_put_number(json, "runs", test_verdict_runs(verdict));
+    if (verdict->has_baseline || verdict->findings.other.node != NULL) {
+        sim_json_put_number(json, "known_runs", verdict->decision.known_runs);
+    }
     if (verdict->has_baseline) {
-        sim_json_put_number(json, "known_runs", test_known_runs(verdict));
         json_put_strings(json, "absent_causes",
                          &verdict->findings.absent_causes);
     }
@@ -115,15 +116,9 @@ char *test_verdict_json(const struct test_verdict *verdict)
         put_topic(json, verdict, topic);
     }
     sim_json_close_list(json);
-    sim_json_open_list(json, "findings");
     struct topic_list topics = test_topic_list(verdict);
-    for (size_t i = 0; i < verdict->findings.count; i++) {
-        const struct finding *finding = &verdict->findings.items[i];
-        finding_put(json, finding, &topics,
-                    test_finding_fails(verdict, finding));
-    }
+    findings_put(json, &verdict->findings, &topics);
     free(topics.items);
-    sim_json_close_list(json);
     struct lines_count count =
         lines_count(verdict->lines.files, verdict->lines.count);
     if (count.code > 0) {
@@ -188,7 +183,6 @@ static bool read_topic(struct test_verdict *verdict, const cJSON *item)
 static bool read_verdict(struct test_verdict *verdict, const cJSON *object)
 {
     const cJSON *topics = json_member(object, "topics");
-    const cJSON *findings = json_member(object, "findings");
     json_number(json_member(json_member(object, "floor"), "made"),
                 &verdict->required_made);
     verdict->pairs = test_pairs_read(object);
@@ -196,14 +190,14 @@ static bool read_verdict(struct test_verdict *verdict, const cJSON *object)
     verdict->properties = property_counts_read(object);
     bool good = field_rows_read(object, test_verdict_fields, verdict) &&
                 lines_read(&verdict->lines, object) &&
-                cJSON_IsArray(findings) && cJSON_GetArraySize(topics) > 0 &&
+                cJSON_GetArraySize(topics) > 0 &&
                 shards_read(&verdict->shards, object) &&
                 shards_present(&verdict->shards) > 0;
     JSON_FOR_EACH (item, topics) {
         good = good && read_topic(verdict, item);
     }
     struct topic_list list = test_topic_list(verdict);
-    good = good && findings_read(&verdict->findings, findings, &list);
+    good = good && findings_read(&verdict->findings, object, &list);
     free(list.items);
     return good;
 }

@@ -16,6 +16,10 @@ static const char *why_not_mergeable(const struct test_verdict *verdict,
         return "its test had another floor than those of the other reports; "
                "run all shards with the same raftsim";
     }
+    if (problem == NULL) {
+        problem = other_build_mismatch(&verdict->findings.other,
+                                       &other->findings.other);
+    }
     if (problem != NULL) {
         return problem;
     }

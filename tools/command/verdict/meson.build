@@ -3,6 +3,7 @@ command_sources += files(
   'fit.c',
   'follow_up.c',
   'json.c',
+  'judging.c',
   'merge.c',
   'pace.c',
   'pairs.c',

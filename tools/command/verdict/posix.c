@@ -8,6 +8,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "tools/command/cli/scratch.h"
 #include "tools/command/failure/failed_run.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/failure/identity.h"
@@ -81,10 +82,10 @@ static bool record_posix_run(struct test_stage *self,
                  RULE_FOLDER_SYNCED);
     finding.is_allowed = failure_is_allowed(&finding.id, &test->request.allow);
     finding.identity = identity_of(&(struct failed_run){.id = finding.id});
-    test_consult_baseline(test, &finding);
+    test_judge(test, &finding);
     finding.runs[source->topic] = 1;
-    test->progress.n_failed += test_finding_fails(&test->verdict, &finding);
     findings_add(&test->verdict.findings, finding);
+    test_decide_so_far(test);
     posix->has_failed = true;
     return true;
 }
@@ -102,7 +103,7 @@ static const char *write_scenario(struct test *test,
         cJSON_DeleteItemFromObjectCaseSensitive(json_member(tree, "disk"),
                                                 "fsync_keeps_names");
         char *changed = json_print(tree);
-        path = test_write_scratch(test, "posix", changed);
+        path = scratch_write(&test->scratch, "posix", changed);
         free(changed);
     }
     cJSON_Delete(tree);

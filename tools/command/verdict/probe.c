@@ -63,6 +63,7 @@ uint64_t test_find_timeout_us(struct test *test)
         struct plan_item *item =
             test_stage_add(&probe.stage, (struct test_source){.name = "probe"},
                            1, PROBE_SEEDS);
+        item->examiner = NULL;
         item->request.portable = false;
         item->request.rules = false;
         /* Changes by --set would distort the probe. */

@@ -104,10 +104,8 @@ void test_add_why_undecided(struct sim_text *text,
                            "Repeat it with --trace - to see what the nodes "
                            "keep sending.");
         break;
-    case TEST_ALL_KNOWN:
-        sim_text_put(text,
-                     "Every run ended at a known cause, so none was tested to "
-                     "its end. Fix the most frequent cause first.");
+    case TEST_IN_DOUBT:
+        sim_text_put(text, decision_doubt(&verdict->decision));
         break;
     case TEST_SERVED_TOO_LATE:
         sim_text_put(

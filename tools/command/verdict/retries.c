@@ -8,6 +8,7 @@
 #include "sim/scenario/scenario.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"
+#include "tools/command/cli/scratch.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/report/points.h"
 #include "tools/command/runner/adapt.h"
@@ -76,7 +77,7 @@ static const char *write_retimed(struct test *test,
         bool keeps_length = percent > 100 && test->plan.target.limits_commands;
         adapt_retime_faults(tree, keeps_length ? 100 : percent);
         char *changed = json_print(tree);
-        path = test_write_scratch(test, source->name, changed);
+        path = scratch_write(&test->scratch, source->name, changed);
         free(changed);
     }
     cJSON_Delete(tree);

@@ -177,6 +177,10 @@ bool test_search(struct test *test)
 {
     struct test_verdict *verdict = &test->verdict;
     struct test_budget *budget = &test->budget;
+    const struct test_tracer tracer = test_tracer_of(test);
+    if (!reference_begin(&test->reference, &tracer.base, &verdict->findings)) {
+        return false;
+    }
     verdict->election_timeout_us = test_find_timeout_us(test);
     plan_scenarios(test);
     if (test->request.set.count > 0 && !check_settings(test)) {
@@ -193,14 +197,24 @@ bool test_search(struct test *test)
     test->progress.n_runs =
         test_shard_runs(budget->runs, budget->shard, budget->shards);
     run_required(test);
+    bool is_settled = false;
+    if (test->stop_after > 0 && test->end == DRIVER_DONE &&
+        verdict->decision.has_open) {
+        test_finish_reference(test);
+        is_settled = test->end != DRIVER_DONE;
+    }
     test_retry_points(test);
     test->is_past_floor = true;
     run_further_seeds(test);
     test_follow_up(test);
+    if (!is_settled) {
+        test_finish_reference(test);
+    }
     test->progress.n_done = test_verdict_runs(verdict);
     verdict->has_error = test->end == DRIVER_GIVEN_UP;
     verdict->is_cut_short =
-        verdict->has_error || test->end == DRIVER_INTERRUPTED;
+        verdict->has_error || test->end == DRIVER_INTERRUPTED ||
+        (test->end == DRIVER_STOPPED && verdict->decision.failed_runs == 0);
     findings_sort(&verdict->findings);
     /* The required runs may have taken the time that the evidence needs. */
     uint64_t reserve_us = test_reserve_us(test, true);

@@ -14,8 +14,7 @@
 #include "tools/command/report/implementation.h"
 
 /* The time is divided into this many parts. The search leaves one of them, two
- * more for the evidence of each finding, three for each follow-up, and two
- * for the guilty functions that a baseline needs. */
+ * more for the evidence of each finding, and three for each follow-up. */
 #define PARTS 20u
 #define MAX_RESERVED_PARTS 8u
 
@@ -86,15 +85,6 @@ static char *take_composed(struct test *test, const struct outcome *outcome)
     return faults;
 }
 
-void test_consult_baseline(const struct test *test, struct finding *finding)
-{
-    if (finding->result != TEST_DEVIATES || test->verdict.rules) {
-        baseline_consult(&test->baseline, &test->verdict.findings, finding);
-    } else {
-        baseline_note_rules(&test->baseline, finding);
-    }
-}
-
 /* Returns the finding of a failure in a run of `source`. */
 static struct finding finding_of(const struct test *test,
                                  const struct test_source *source,
@@ -116,7 +106,7 @@ static struct finding finding_of(const struct test *test,
     add_sentence(&example->text, program_is_type(test->type)
                                      ? topic->program_advice
                                      : topic->adapter_advice);
-    test_consult_baseline(test, &finding);
+    test_judge(test, &finding);
     return finding;
 }
 
@@ -132,10 +122,9 @@ static bool take_survived(struct test *test, const struct test_source *source,
          i++) {
         struct finding finding =
             finding_of(test, source, &outcome->survived[i], faults);
-        is_accepted = is_accepted && finding.is_allowed;
+        is_accepted = is_accepted && !finding.fails;
         findings_add(&test->verdict.findings, finding);
     }
-    test->progress.n_failed += is_accepted ? 0 : 1;
     return is_accepted || is_shard;
 }
 
@@ -147,13 +136,12 @@ static bool take_failure(struct test *test, const struct test_source *source,
     struct test_verdict *verdict = &test->verdict;
     const struct failure *id = &outcome->failure->id;
     struct finding finding = finding_of(test, source, outcome->failure, faults);
-    test->progress.n_failed += test_finding_fails(verdict, &finding) ? 1 : 0;
 
     /* Each further run might wait as long for the same step. */
     bool step_hangs = failure_is_hung_program(id) ||
                       (failure_is_hang(id) && !failure_is_slow_run(id));
     if (step_hangs && !finding.is_allowed) {
-        test->stop_after = test->progress.n_failed;
+        test->stop_after = 1;
     }
 
     size_t n_before = verdict->findings.count;
@@ -165,7 +153,18 @@ static bool take_failure(struct test *test, const struct test_source *source,
     }
     /* The rate of a known cause holds only if its scenarios keep their share of
      * the runs. */
-    return verdict->findings.count == n_before && !finding_is_known(&finding);
+    return verdict->findings.count == n_before &&
+           (!finding.may_be_old || finding.fails);
+}
+
+static void note_for_reference(struct test *test,
+                               const struct test_source *source,
+                               const struct outcome *outcome)
+{
+    struct plan_item item = test_item(test, source);
+    reference_note_run(&test->reference, &test->verdict.findings, &item,
+                       outcome);
+    free((char *)item.path);
 }
 
 void test_take_run(struct test *test, const struct test_source *source,
@@ -179,6 +178,7 @@ void test_take_run(struct test *test, const struct test_source *source,
     verdict->scope.rules_off |= outcome->rules_off;
     implementation_join_guesses(&verdict->guesses, &outcome->guesses);
     if (kind != TOPIC_FOLLOW_UP) {
+        note_for_reference(test, source, outcome);
         verdict->digest += hash_of(source->name, outcome);
         property_counts_add(&verdict->properties, &outcome->properties);
         if (outcome->properties.evaluated[SIM_PROGRESS] > 0) {
@@ -207,11 +207,9 @@ void test_take_run(struct test *test, const struct test_source *source,
     }
     *repeats = is_repeat ? *repeats + 1 : 0;
     free(faults);
-}
-
-static bool has_enough(const struct test *test)
-{
-    return test->stop_after > 0 && test->progress.n_failed >= test->stop_after;
+    if (outcome_failure_at(outcome, 0) != NULL) {
+        test_decide_so_far(test);
+    }
 }
 
 /* Returns whether to show the first cause now, because the verdict is far off.
@@ -219,7 +217,7 @@ static bool has_enough(const struct test *test)
 static bool is_preview_due(const struct test *test)
 {
     if (test->progress.n_failed == 0 || test->has_previewed ||
-        test->request.quiet || has_enough(test) ||
+        test->request.quiet || test_has_enough(test) ||
         test_left_us(test) < PREVIEW_US) {
         return false;
     }
@@ -247,7 +245,7 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
         } else {
             test_take_run(stage->test, source, &batch->outcomes[i]);
         }
-        if (!goes_on || has_enough(stage->test)) {
+        if (!goes_on || test_has_enough(stage->test)) {
             driver_stop(driver);
             return;
         }
@@ -286,9 +284,9 @@ uint64_t test_left_us(const struct test *test)
 
 uint64_t test_reserve_us(const struct test *test, bool for_follow_ups)
 {
-    uint64_t parts = test->verdict.has_baseline ? 3 : 1;
+    uint64_t parts = 1;
     /* An update is given much more time than a test, for the same attacks. */
-    uint64_t attack_parts = test->baseline.updates ? 1 : 3;
+    uint64_t attack_parts = test->reference.baseline.updates ? 1 : 3;
     for (size_t i = 0; i < test->verdict.findings.count; i++) {
         const struct finding *finding = &test->verdict.findings.items[i];
         parts += finding->is_allowed || test->no_shrink ? 0 : 2;
@@ -303,6 +301,11 @@ static bool is_out_of_time(const struct test_stage *stage)
     const struct test *test = stage->test;
     if (stage->is_required && test->progress.n_failed == 0) {
         return test->has_budget && test_left_us(test) == 0;
+    }
+    /* The other build is going to need as long for the same runs. */
+    if (test->verdict.decision.has_open &&
+        test_left_us(test) <= test->time_us / 2) {
+        return true;
     }
     return test_left_us(test) <= test_reserve_us(test, !stage->is_required);
 }
@@ -354,7 +357,7 @@ struct plan_item *test_stage_add(struct test_stage *stage,
     item->request.seeds.range = (struct seeds){
         first, count - 1 > UINT64_MAX - first ? UINT64_MAX : first + count - 1};
     item->request.identify = true;
-    item->request.keep_going = stage->test->verdict.has_baseline;
+    reference_prepare(&stage->test->reference, item);
     item->batch_size = 1;
     return item;
 }
@@ -409,7 +412,7 @@ bool test_stage_run(struct test_stage *stage)
     if (test->end == DRIVER_STOPPED ||
         (stage->is_late && test->end == DRIVER_GIVEN_UP &&
          !stage->plan.was_refused)) {
-        test->end = has_enough(test) ? DRIVER_STOPPED : DRIVER_DONE;
+        test->end = test_has_enough(test) ? DRIVER_STOPPED : DRIVER_DONE;
     }
     for (size_t i = 0; i < stage->plan.n_items; i++) {
         free((char *)stage->items[i].path);

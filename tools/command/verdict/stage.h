@@ -50,10 +50,6 @@ struct plan_item test_item(const struct test *test,
 void test_take_run(struct test *test, const struct test_source *source,
                    const struct outcome *outcome);
 
-/* Asks the baseline about a new finding, unless that could not fail the test.
- */
-void test_consult_baseline(const struct test *test, struct finding *finding);
-
 /* Notes the rules that a run has broken, so that they are attacked later. The
  * verdict must already count the run as one that broke a rule. */
 void test_note_broken_rules(struct test *test, const struct test_source *source,
@@ -73,15 +69,6 @@ void test_note_point(struct test *test, size_t index,
 char *test_read_adapted(const struct test *test,
                         const struct test_source *source, uint64_t seed,
                         bool with_set);
-
-/* Returns a folder that lives as long as the test; NULL, after printing why, if
- * it cannot be made. Each file in it has to be in `test->scratch_files`. */
-const char *test_scratch_folder(struct test *test);
-
-/* Returns the path of a new file with this text, which lives as long as the
- * test; NULL, after printing why, if it cannot be written. */
-const char *test_write_scratch(struct test *test, const char *name,
-                               const char *text);
 
 /* Returns the test's remaining wall-clock time; UINT64_MAX without a limit. */
 uint64_t test_left_us(const struct test *test);

@@ -4,7 +4,7 @@
 #ifndef TOOLS_TEST_H
 #define TOOLS_TEST_H
 
-#include "tools/command/causes/baseline.h"
+#include "tools/command/causes/reference.h"
 #include "tools/command/jobs/progress.h"
 #include "tools/command/verdict/pace.h"
 #include "tools/command/verdict/schedule.h"
@@ -38,7 +38,7 @@ struct test {
     uint64_t stop_after;        /* Failed runs that end the search, or 0. */
     bool no_shrink, verbose;    /* Whether to skip minimizing; to say more. */
     struct report_files files;  /* Paths of the JSON and JUnit reports. */
-    struct baseline baseline;   /* The known causes, if it has a `path`. */
+    struct reference reference; /* What tells old failures from new ones. */
     const char *pages;          /* Folder for the HTML pages, or NULL. */
     char *index_page;           /* Path of the verdict's page in `pages`. */
 
@@ -55,8 +55,7 @@ struct test {
     bool has_told_pace;      /* Whether the user knows that they are slow. */
     bool is_past_floor;      /* Whether the required runs are over. */
     struct test_plan plan;   /* The scenarios and seeds to run. */
-    char *scratch;           /* Temporary folder, or NULL. */
-    struct strvec scratch_files;           /* Paths of all files in it. */
+    struct scratch scratch;  /* Temporary files. */
     struct test_broken_rule *broken_rules; /* Rules to attack. */
     size_t n_broken_rules, broken_rules_capacity;
     struct test_unsynced_run unsynced_runs[TEST_MAX_UNSYNCED_RUNS];
@@ -91,5 +90,26 @@ void test_try_posix(struct test *test);
 
 /* Frees what the test owns, and removes its temporary folder. */
 void test_clear(struct test *test);
+
+/* --- judging.c ------------------------------------------------------------ */
+
+struct test_tracer {
+    struct tracer base;
+    struct test *test;
+};
+
+struct test_tracer test_tracer_of(struct test *test);
+
+/* Judges the finding of a single run, before it is added to the verdict. */
+void test_judge(const struct test *test, struct finding *finding);
+
+/* Makes the decision on the runs so far. Call it after adding a finding. */
+void test_decide_so_far(struct test *test);
+
+/* Returns whether that decision has the failures that --stop-after asks for. */
+bool test_has_enough(const struct test *test);
+
+/* Makes the runs of reference_finish(), which may end the test. */
+void test_finish_reference(struct test *test);
 
 #endif

@@ -1,6 +1,7 @@
 /* Decides what the runs and findings mean for each topic and for the test. */
 #include "tools/command/verdict/verdict.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -54,24 +55,6 @@ struct topic_list test_topic_list(const struct test_verdict *verdict)
             test_topics[topic].kind != TOPIC_FOLLOW_UP};
     }
     return list;
-}
-
-uint64_t test_known_runs(const struct test_verdict *verdict)
-{
-    uint64_t runs = 0;
-    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
-        if (test_topics[topic].kind != TOPIC_FOLLOW_UP) {
-            runs += findings_known_runs(&verdict->findings, topic);
-        }
-    }
-    return runs;
-}
-
-bool test_finding_fails(const struct test_verdict *verdict,
-                        const struct finding *finding)
-{
-    return !finding->is_allowed && finding->result != TEST_UNDECIDED &&
-           (finding->result != TEST_DEVIATES || verdict->rules);
 }
 
 const struct finding *test_cause_of(const struct test_verdict *verdict,
@@ -218,21 +201,15 @@ bool test_awaits_follow_up(const struct finding *finding)
 
 size_t test_n_failing_causes(const struct test_verdict *verdict)
 {
-    size_t count = 0;
-    for (size_t i = 0; i < verdict->findings.count; i++) {
-        const struct finding *finding = &verdict->findings.items[i];
-        count += test_finding_fails(verdict, finding) &&
-                 test_is_cause(verdict, finding);
-    }
+    size_t count = findings_n_failing_causes(&verdict->findings);
+    assert((count > 0) == (verdict->decision.result == DECISION_FAILED));
     return count;
 }
 
-enum test_undecided_reason
-test_why_undecided(const struct test_verdict *verdict)
+/* Returns what the test lacks for a pass, whichever failures are accepted. */
+static enum test_undecided_reason
+why_incomplete(const struct test_verdict *verdict)
 {
-    if (test_n_failing_causes(verdict) > 0) {
-        return TEST_DECIDED;
-    }
     if (verdict->is_cut_short) {
         return TEST_CUT_SHORT;
     }
@@ -252,10 +229,6 @@ test_why_undecided(const struct test_verdict *verdict)
         if (test_awaits_follow_up(&verdict->findings.items[i])) {
             return TEST_FOLLOW_UP_UNFINISHED;
         }
-        if (verdict->findings.items[i].result == TEST_UNDECIDED &&
-            !verdict->findings.items[i].is_allowed) {
-            return TEST_RUN_UNDECIDED;
-        }
     }
     bool has_programs =
         (verdict->properties.listed & property_bit(SIM_CLIENT_PROGRAMS)) != 0;
@@ -265,32 +238,39 @@ test_why_undecided(const struct test_verdict *verdict)
             test_verdict_runs(verdict)) {
         return TEST_SERVED_TOO_LATE;
     }
-    if (test_verdict_runs(verdict) == 0) {
-        return TEST_EMPTY_SHARD;
+    return test_verdict_runs(verdict) == 0 ? TEST_EMPTY_SHARD : TEST_DECIDED;
+}
+
+void test_decide(struct test_verdict *verdict, const struct baseline *baseline)
+{
+    const struct criteria criteria = {
+        .baseline = baseline,
+        .rules_fail = verdict->rules,
+        .error_code = verdict->error_code,
+        .is_shard = verdict->shards.count > 1,
+        .is_incomplete = why_incomplete(verdict) != TEST_DECIDED};
+    struct topic_list topics = test_topic_list(verdict);
+    verdict->decision = decision_make(&verdict->findings, &topics, &criteria);
+    findings_sort(&verdict->findings);
+    free(topics.items);
+}
+
+enum test_undecided_reason
+test_why_undecided(const struct test_verdict *verdict)
+{
+    if (!test_verdict_is_undecided(verdict)) {
+        return TEST_DECIDED;
     }
-    bool is_all_known = verdict->shards.count == 1 &&
-                        test_known_runs(verdict) == test_verdict_runs(verdict);
-    return is_all_known ? TEST_ALL_KNOWN : TEST_DECIDED;
+    if (why_incomplete(verdict) != TEST_DECIDED) {
+        return why_incomplete(verdict);
+    }
+    return decision_doubt(&verdict->decision) != NULL ? TEST_IN_DOUBT
+                                                      : TEST_RUN_UNDECIDED;
 }
 
 bool test_verdict_is_undecided(const struct test_verdict *verdict)
 {
-    return test_why_undecided(verdict) != TEST_DECIDED;
-}
-
-/* A defect of the Raft takes precedence over a crash or hang of its process. */
-enum exit_code test_verdict_exit_code(const struct test_verdict *verdict)
-{
-    enum exit_code code =
-        test_verdict_is_undecided(verdict) ? EXIT_UNEXPECTED : EXIT_AS_EXPECTED;
-    for (size_t i = 0; i < verdict->findings.count; i++) {
-        const struct finding *finding = &verdict->findings.items[i];
-        if (test_finding_fails(verdict, finding) && code == EXIT_AS_EXPECTED) {
-            code =
-                finding->result == TEST_BROKEN ? EXIT_BROKEN : EXIT_UNEXPECTED;
-        }
-    }
-    return code;
+    return verdict->decision.result == DECISION_UNDECIDED;
 }
 
 void test_verdict_clear(struct test_verdict *verdict)

@@ -13,6 +13,7 @@
 #ifndef TOOLS_TEST_VERDICT_H
 #define TOOLS_TEST_VERDICT_H
 
+#include "tools/command/causes/decision.h"
 #include "tools/command/causes/findings.h"
 #include "tools/command/jobs/shards.h"
 #include "tools/command/program/lines.h"
@@ -84,6 +85,7 @@ struct test_verdict {
     bool is_missing_shards; /* Whether `merge` lacks some. Not in reports. */
     bool is_cut_short; /* Whether an interrupt or an error ended the test. */
     bool has_error;    /* Whether that was an error, such as a bad file. */
+    enum exit_code error_code; /* The command's for that. Not in reports. */
     /* Why nothing worked in the first run, which had no faults; or NULL. */
     char *idle_start;
     uint64_t runs[TEST_MAX_TOPICS];    /* Runs made, by topic. */
@@ -96,7 +98,8 @@ struct test_verdict {
     struct lines lines;      /* Line coverage, without attacks. */
     struct test_pairs pairs; /* Which kind of fault has followed which. */
     struct findings findings;
-    bool has_baseline; /* Whether known causes are accepted. */
+    bool has_baseline;        /* Whether known causes are accepted. */
+    struct decision decision; /* Set by test_decide(). */
 };
 
 extern const struct test_label test_property_labels[TEST_PROPERTY_RESULTS];
@@ -110,6 +113,10 @@ void test_verdict_omit(struct test_verdict *verdict, uint32_t topic,
 bool test_verdict_merge(struct test_verdict *verdict,
                         struct test_verdict *other, const char *path);
 
+/* Makes the decision, and sorts and groups the findings. The questions below
+ * need that. `baseline` may be NULL. */
+void test_decide(struct test_verdict *verdict, const struct baseline *baseline);
+
 void test_verdict_clear(struct test_verdict *verdict);
 
 /* --- questions ------------------------------------------------------------ */
@@ -120,13 +127,6 @@ bool test_omits(const struct test_verdict *verdict, uint32_t topic,
 
 /* Returns the topics and their runs. Free its `items`. */
 struct topic_list test_topic_list(const struct test_verdict *verdict);
-
-/* Returns how many runs, without attacks, ended at a known cause. */
-uint64_t test_known_runs(const struct test_verdict *verdict);
-
-/* Returns whether the finding fails the test. */
-bool test_finding_fails(const struct test_verdict *verdict,
-                        const struct finding *finding);
 
 /* Returns the first finding with the same defect; that may be this one. */
 const struct finding *test_cause_of(const struct test_verdict *verdict,
@@ -187,15 +187,13 @@ enum test_undecided_reason {
     TEST_FOLLOW_UP_UNFINISHED, /* Some attacks were not made. */
     TEST_RUN_UNDECIDED,        /* A flood of messages ended a run. */
     TEST_SERVED_TOO_LATE, /* Most runs served no write before faults ended. */
-    TEST_ALL_KNOWN,       /* Each run ended at a cause in the baseline. */
+    TEST_IN_DOUBT,        /* See decision_doubt(). */
     TEST_EMPTY_SHARD,     /* No run was made. */
 };
 
 enum test_undecided_reason
 test_why_undecided(const struct test_verdict *verdict);
 bool test_verdict_is_undecided(const struct test_verdict *verdict);
-
-enum exit_code test_verdict_exit_code(const struct test_verdict *verdict);
 
 /* --- the report (json.c) -------------------------------------------------- */
 

@@ -43,8 +43,20 @@ static const struct option_row options[] = {
     {0},
 };
 
+/* Returns false, after printing why, if the baseline cannot be updated. */
+static bool judge_sweep(struct sweep_report *all, struct option_values *command)
+{
+    if (!sweep_apply_baseline(&command->baseline, all, false)) {
+        return false;
+    }
+    sweep_decide(all, &command->baseline, command->files.strict,
+                 !sweep_report_is_complete(all));
+    sweep_list_late_failures(all);
+    return true;
+}
+
 /* Prints and writes the merged sweep, with up to `max_alike` equal failures.
- * Returns the exit code; a missing seed counts as a failure. */
+ * Returns the exit code. */
 static enum exit_code publish_sweep(const struct sweep_report *all,
                                     const char *program,
                                     const struct report_files *files,
@@ -54,7 +66,7 @@ static enum exit_code publish_sweep(const struct sweep_report *all,
         .program = program, .max_alike = max_alike, .strict = files->strict};
     struct duplicates duplicates = {0};
     FILE *out = report_files_out(files);
-    enum exit_code code = sweep_report_code(all);
+    enum exit_code code = all->decision.exit_code;
     for (size_t i = 0; i < all->corpus.count; i++) {
         sweep_kept_print(&all->corpus.items[i], out);
     }
@@ -72,12 +84,7 @@ static enum exit_code publish_sweep(const struct sweep_report *all,
     sweep_print_summary(all, &summary, out);
     sweep_print_missing(all, out);
     sweep_print_first(all, out);
-    if (!sweep_report_is_complete(all) && code < EXIT_UNEXPECTED) {
-        code = EXIT_UNEXPECTED;
-    }
-    if (files->strict) {
-        code = sweep_strict_exit_code(all, code, out);
-    }
+    sweep_print_verdict(all, out);
     if (!sweep_publish(files, all) && code < EXIT_BAD_INPUT) {
         code = EXIT_BAD_INPUT;
     }
@@ -93,15 +100,15 @@ static enum exit_code publish_test(struct test_verdict *all,
     if (!test_apply_baseline(&command->baseline, all, program)) {
         return EXIT_BAD_INPUT;
     }
+    test_decide(all, &command->baseline);
     if (command->verbose) {
         test_print(all, program, out);
     } else {
         test_print_short_causes(all, program, false, out);
         test_print_short_rest(all, program, false, out);
     }
-    return test_publish(all, &command->files, program)
-               ? test_verdict_exit_code(all)
-               : EXIT_BAD_INPUT;
+    return test_publish(all, &command->files, program) ? all->decision.exit_code
+                                                       : EXIT_BAD_INPUT;
 }
 
 /* The report of a test or of a sweep. The other member stays empty. */
@@ -183,7 +190,7 @@ static enum exit_code cmd_merge(const struct command_line *line)
         sweep_report_clear(&one.sweep);
     }
     if (code == EXIT_AS_EXPECTED && !all.is_test &&
-        !sweep_apply_baseline(&command->baseline, &all.sweep, false)) {
+        !judge_sweep(&all.sweep, command)) {
         code = EXIT_BAD_INPUT;
     }
     if (code == EXIT_AS_EXPECTED) {

@@ -21,7 +21,9 @@ static const struct help_line description[] = {
      "with the exit codes of that command. Give each shard once."},
     {NULL,
      "If the shards of a test or a sweep had --baseline, give it here too. "
-     "It is then compared with the rates of all runs, and can be updated."},
+     "It is then compared with the rates of all runs, and can be updated. The "
+     "reports hold all that --against has shown, so that option is not needed "
+     "here."},
     {NULL, NULL},
 };
 

@@ -343,11 +343,26 @@ static uint32_t check_to_survive(const struct run *run,
                : 0;
 }
 
-/* Makes and reports one run. `*survived` is then its check_to_survive(). */
+/* A scenario that goes on at all kinds of message must keep doing so. */
+static struct sim_continuation failure_to_survive(const struct run *run,
+                                                  const struct report *report)
+{
+    const struct sim_scenario *scenario = report->scenario;
+    struct sim_continuation failure = {.checks = check_to_survive(run, report)};
+    if (failure.checks != 0 &&
+        (scenario->continue_at != 0 ||
+         (run->request.by_message && scenario->continue_after == 0))) {
+        failure.messages = UINT32_C(1) << report->outcome->result.violated_at;
+    }
+    return failure;
+}
+
+/* Makes and reports one run. `*survived` is then the failure to go on after, or
+ * all zero. */
 static enum exit_code run_once(struct run *run, const char *path,
                                const struct input_text *text,
                                const struct sim_scenario *scenario,
-                               uint64_t seed, uint32_t *survived)
+                               uint64_t seed, struct sim_continuation *survived)
 {
     struct sim_options *simulation = &run->runner.simulation;
     struct runner_outcome outcome;
@@ -421,8 +436,12 @@ static enum exit_code run_once(struct run *run, const char *path,
         report.diagnosis = &diagnosis;
     }
     /* Repeats of the run come before this, so none counts for the next run. */
-    *survived = check_to_survive(run, &report);
-    report.continues = *survived != 0;
+    *survived = failure_to_survive(run, &report);
+    report.continues = survived->checks != 0;
+    report.continues_at =
+        survived->messages != 0
+            ? sim_message_kind_name(outcome.result.violated_at)
+            : NULL;
     struct lines lines = report.continues
                              ? (struct lines){0}
                              : program_take_lines(simulation->node_type);
@@ -457,26 +476,28 @@ enum exit_code run_scenario(struct run *run, const char *path,
                             const struct input_text *text,
                             const struct sim_scenario *scenario, uint64_t seed)
 {
-    uint32_t survived = 0;
+    struct sim_continuation survived = {0};
     enum exit_code code = run_once(run, path, text, scenario, seed, &survived);
-    if (survived == 0) {
+    if (survived.checks == 0) {
         return code;
     }
 
-    /* Each run adds a check, so there are only so many. */
+    /* Each run adds a check or a kind of message, so there are only so many. */
     struct sim_scenario continued = *scenario;
-    uint32_t requested = run->request.continue_after;
-    while (survived != 0) {
-        continued.continue_after |= survived;
-        run->request.continue_after = continued.continue_after;
+    struct sim_continuation requested = run->request.continuation;
+    while (survived.checks != 0) {
+        continued.continue_after |= survived.checks;
+        continued.continue_at |= survived.messages;
+        run->request.continuation = (struct sim_continuation){
+            continued.continue_after, continued.continue_at};
         struct input_text edited =
             run_request_instantiate(&run->request, path, text, seed, "");
-        survived = 0;
+        survived.checks = 0;
         enum exit_code next =
             run_once(run, path, &edited, &continued, seed, &survived);
         code = next > code ? next : code;
         free((char *)edited.bytes);
     }
-    run->request.continue_after = requested;
+    run->request.continuation = requested;
     return code;
 }

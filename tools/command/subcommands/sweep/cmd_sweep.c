@@ -32,7 +32,7 @@ struct option_values {
     struct strvec scenarios;   /* Paths of the scenario files. */
     struct report_files files; /* The reports to write. */
     const char *pages;         /* Directory of --html, or NULL. */
-    struct baseline baseline;
+    struct reference reference;
 };
 
 static const struct option_row options[] = {
@@ -64,8 +64,10 @@ static const struct option_row options[] = {
     {.group = run_request_rows,
      .offset = offsetof(struct option_values, sweep.request)},
     {.group = plan_rows, .offset = offsetof(struct option_values, sweep.plan)},
+    {.group = reference_rows,
+     .offset = offsetof(struct option_values, reference)},
     {.group = baseline_rows,
-     .offset = offsetof(struct option_values, baseline)},
+     .offset = offsetof(struct option_values, reference.baseline)},
     {.name = "stop-after",
      .value = "N",
      OPTION_FIELD(struct option_values, sweep.stop_after),
@@ -169,12 +171,14 @@ static bool prepare_options(struct option_values *command,
                                    "--corpus and --failures both say where "
                                    "failures are saved; give one of them");
     }
-    if (command->baseline.path != NULL && request->guided) {
+    if (reference_is_given(&command->reference) && request->guided) {
         return options_usage_error(
             "sweep", "--guided makes rare failures frequent, so their rates "
-                     "cannot be compared with a baseline; leave it out");
+                     "cannot be compared; leave it out");
     }
-    command->sweep.baseline = &command->baseline;
+    command->reference.allow = &request->allow;
+    command->reference.rules_fail = true;
+    command->sweep.reference = &command->reference;
     command->sweep.corpus = command->corpus != NULL;
     if (request->failures == NULL) {
         request->failures =
@@ -187,8 +191,8 @@ static bool prepare_options(struct option_values *command,
     command->sweep.scenarios = command->scenarios.items;
     command->sweep.n_scenarios = (uint32_t)command->scenarios.count;
     return check_scenarios(&command->sweep) && choose_seeds(command) &&
-           baseline_load(&command->baseline, "sweep",
-                         command->sweep.plan.shards) &&
+           reference_open(&command->reference, "sweep",
+                          command->sweep.plan.shards) &&
            report_files_check(&command->files, FILE_SWEEP_REPORT) &&
            (command->pages == NULL || subcommand_prepare_pages(command->pages));
 }
@@ -288,7 +292,7 @@ static enum exit_code run_sweep(const struct option_values *command,
         sweep_run(&sweep);
         bool is_judged = sweep_judge(&sweep);
         print_final_summary(&sweep, command->sweep.out);
-        code = sweep_report_code(&sweep.report);
+        code = sweep.report.decision.exit_code;
         *has_failed_runs = sweep_report_failed(&sweep.report) > 0;
         struct report_files files = command->files;
         files.strict =
@@ -297,18 +301,12 @@ static enum exit_code run_sweep(const struct option_values *command,
             /* Otherwise the summary has it. */
             sweep_print_idle(&sweep.report, command->sweep.out);
         }
-        if (files.strict) {
-            code =
-                sweep_strict_exit_code(&sweep.report, code, command->sweep.out);
-        }
         bool drawn = draw_failures(&sweep, command->pages);
+        sweep_print_verdict(&sweep.report, command->sweep.out);
         bool written = sweep_publish(&files, &sweep.report);
-        if ((sweep.end == DRIVER_GIVEN_UP || !is_judged || !written ||
-             !drawn) &&
-            code < EXIT_BAD_INPUT) {
+        if ((!is_judged || !written || !drawn) && code < EXIT_BAD_INPUT) {
             code = EXIT_BAD_INPUT;
         }
-        code = sweep.end == DRIVER_INTERRUPTED ? EXIT_INTERRUPTED : code;
     }
     sweep_free(&sweep);
     return code;
@@ -346,7 +344,7 @@ static enum exit_code cmd_sweep(const struct command_line *line)
         free(path);
     }
     strvec_free(&command->scenarios);
-    baseline_clear(&command->baseline);
+    reference_clear(&command->reference);
     return code;
 }
 

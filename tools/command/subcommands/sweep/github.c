@@ -96,6 +96,7 @@ static void add_job_summary(const struct sweep_report *report)
     sweep_print_summary(report, &all, text.file);
     sweep_print_missing(report, text.file);
     sweep_print_first(report, text.file);
+    sweep_print_verdict(report, text.file);
     output_capture_begin(&details);
     print_corpus_table(report, details.file);
     print_failure_table(report, details.file);

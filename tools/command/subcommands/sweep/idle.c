@@ -1,8 +1,6 @@
-/* Reports "idle" scenarios, which a sweep left untested, wholly or in part, and
- * fails the sweep for them under --strict. */
+/* Reports "idle" scenarios, which a sweep left untested, wholly or in part. */
 #include <stdio.h>
 
-#include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/sweep/report.h"
 
 /* Returns whether no seed was run; false if the sweep is split into shards. */
@@ -32,22 +30,4 @@ void sweep_print_idle(const struct sweep_report *report, FILE *out)
             remark_counts_print(&scenario->remarks, runs, out);
         }
     }
-}
-
-enum exit_code sweep_strict_exit_code(const struct sweep_report *report,
-                                      enum exit_code code, FILE *out)
-{
-    bool is_idle = false;
-    for (uint32_t i = 0; i < report->n_scenarios; i++) {
-        is_idle |= sweep_scenario_is_idle(report, &report->scenarios[i]);
-    }
-    if (!is_idle) {
-        return code;
-    }
-    fputs(
-        "FAILED: a part of a scenario tested nothing, or not what it seems to "
-        "(--strict)",
-        out);
-    implementation_end_line(report->node, &report->substituted, out);
-    return code < EXIT_UNEXPECTED ? EXIT_UNEXPECTED : code;
 }

@@ -213,12 +213,7 @@ static void put_findings(struct sim_json_writer *writer,
 {
     struct topic_list topics = sweep_topic_list(report);
     json_put_strings(writer, "absent_causes", &report->findings.absent_causes);
-    sim_json_open_list(writer, "findings");
-    for (size_t i = 0; i < report->findings.count; i++) {
-        const struct finding *finding = &report->findings.items[i];
-        finding_put(writer, finding, &topics, !finding->is_allowed);
-    }
-    sim_json_close_list(writer);
+    findings_put(writer, &report->findings, &topics);
     free(topics.items);
 }
 
@@ -241,9 +236,12 @@ char *sweep_report_json(const struct sweep_report *report)
         put_scenario(&writer, &report->scenarios[i], sweep_batch_size(report));
     }
     sim_json_close_list(&writer);
-    if (report->has_baseline) {
+    if (sweep_has_reference(report)) {
         put_findings(&writer, report);
     }
+    sim_json_put_text(&writer, "verdict",
+                      decision_label(&report->decision, false).name);
+    sim_json_put_number(&writer, "exit_code", report->decision.exit_code);
     return json_finish(&writer);
 }
 
@@ -436,11 +434,10 @@ static bool read_scenario(struct sweep_scenario *scenario, const cJSON *item,
            read_digests(scenario, json_member(item, "batches"), size);
 }
 
-static bool read_findings(struct sweep_report *report, const cJSON *list)
+static bool read_findings(struct sweep_report *report, const cJSON *object)
 {
     struct topic_list topics = sweep_topic_list(report);
-    bool good =
-        cJSON_IsArray(list) && findings_read(&report->findings, list, &topics);
+    bool good = findings_read(&report->findings, object, &topics);
     free(topics.items);
     for (size_t i = 0; i < report->findings.count && good; i++) {
         const char *repeat =
@@ -474,8 +471,8 @@ static bool read_report(struct sweep_report *report, const cJSON *object)
         }
     }
     return report->n_scenarios > 0 &&
-           (!report->has_baseline ||
-            read_findings(report, json_member(object, "findings")));
+           ((!report->has_baseline && json_member(object, "against") == NULL) ||
+            read_findings(report, object));
 }
 
 bool sweep_report_parse(struct sweep_report *report, const char *path,

@@ -120,6 +120,12 @@ char *sweep_report_junit(const struct sweep_report *report, bool strict,
         struct junit_case one = {.name = "all shards", .failure = "incomplete"};
         sim_text_put(&one.message, "a shard or some seeds are missing");
         junit_add(&suites[1], one);
+    } else if (report->decision.result == DECISION_UNDECIDED) {
+        struct junit_case one = {.name = "verdict", .failure = "undecided"};
+        const char *doubt = decision_doubt(&report->decision);
+        sim_text_put(&one.message,
+                     doubt != NULL ? doubt : "The sweep was cut short.");
+        junit_add(&suites[1], one);
     }
     size_t first = report->corpus.wanted ? 0 : 1;
     return junit_file(suites + first, 2 - first, report->node,

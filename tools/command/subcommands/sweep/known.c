@@ -1,4 +1,4 @@
-/* The baseline's part in the report of a sweep. */
+/* Old and new causes in the report of a sweep. */
 #include "tools/command/causes/known.h"
 
 #include <stdlib.h>
@@ -10,6 +10,11 @@
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/identity.h"
 #include "tools/command/subcommands/sweep/report.h"
+
+bool sweep_has_reference(const struct sweep_report *report)
+{
+    return report->has_baseline || report->findings.other.node != NULL;
+}
 
 struct topic_list sweep_topic_list(const struct sweep_report *report)
 {
@@ -61,6 +66,29 @@ bool sweep_apply_baseline(struct baseline *baseline,
     return good;
 }
 
+void sweep_list_late_failures(struct sweep_report *report)
+{
+    for (size_t i = 0; i < report->findings.count && report->shards.count == 1;
+         i++) {
+        const struct finding *finding = &report->findings.items[i];
+        const struct failed_run *run = &finding->example.run;
+        struct sweep_scenario *scenario =
+            &report->scenarios[finding->example.topic];
+        if (!finding->fails ||
+            sweep_scenario_failure(scenario, run->seed) != NULL) {
+            continue;
+        }
+
+        /* A merged report has no more of the run than this. */
+        struct failed_run failure = failed_run_copy(&(struct failed_run){
+            run->id, run->seed, .problem = finding->example.text,
+            .repro_command = run->repro_command});
+        failure.saved_path =
+            run->saved_path != NULL ? sim_strdup(run->saved_path) : NULL;
+        sweep_scenario_add(scenario, failure);
+    }
+}
+
 uint64_t sweep_unlisted_runs(const struct sweep_report *report,
                              uint32_t scenario)
 {
@@ -90,6 +118,10 @@ static void print_cause(const struct findings *findings,
     fprintf(out, ": %s (%s)\n", finding_title(cause),
             sim_count(runs, "run").text);
     if (!cause->is_allowed) {
+        known_print_standing(cause, 4, out);
+        if (cause->example.diagnosis.led_there) {
+            diagnosis_print_statement(&cause->example.diagnosis, out);
+        }
         char *identity = identity_describe(&cause->identity);
         fprintf(out, "    Cause: %s\n    Repeat: %s\n", identity,
                 cause->example.run.repro_command);
@@ -106,14 +138,4 @@ void sweep_print_causes(const struct sweep_report *report, FILE *out)
         }
     }
     known_print_notes(findings, out);
-
-    uint64_t runs = 0;
-    for (uint32_t i = 0; i < report->n_scenarios; i++) {
-        runs += findings_known_runs(findings, i);
-    }
-    if (known_count(findings) > 0) {
-        fprintf(out, "%s %s\n",
-                sim_count(known_count(findings), "known cause").text,
-                known_share(runs, sweep_report_runs(report)).text);
-    }
 }

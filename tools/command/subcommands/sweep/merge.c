@@ -57,17 +57,21 @@ static const char *mismatch(const struct sweep_report *report,
     if (problem == NULL) {
         problem = field_rows_mismatch(sweep_report_fields, report, other);
     }
+    if (problem == NULL) {
+        problem = other_build_mismatch(&report->findings.other,
+                                       &other->findings.other);
+    }
     if (problem != NULL) {
         return problem;
     }
     if (report->by_time != other->by_time) {
         return "a sweep by --time cannot be joined with one by --seeds";
     }
-    for (uint32_t i = 0; report->has_baseline && i < report->n_scenarios &&
-                         i < other->n_scenarios;
+    for (uint32_t i = 0; sweep_has_reference(report) &&
+                         i < report->n_scenarios && i < other->n_scenarios;
          i++) {
         if (count_shared(&report->scenarios[i], &other->scenarios[i]) > 0) {
-            return "another report has some of its seeds, so a baseline's "
+            return "another report has some of its seeds, so the "
                    "rates would count them twice; give each seed once";
         }
     }

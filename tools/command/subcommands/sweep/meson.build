@@ -16,4 +16,5 @@ command_sources += files(
   'stream.c',
   'summary.c',
   'sweep.c',
+  'verdict.c',
 )

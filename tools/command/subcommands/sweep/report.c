@@ -141,24 +141,6 @@ bool sweep_report_is_complete(const struct sweep_report *report)
     return true;
 }
 
-enum exit_code sweep_report_code(const struct sweep_report *report)
-{
-    enum exit_code worst = sweep_corpus_code(&report->corpus);
-    for (size_t i = 0; i < report->findings.count; i++) {
-        const struct finding *finding = &report->findings.items[i];
-        enum exit_code code = failure_exit_code(finding->id.type);
-        worst = !finding->is_allowed && code > worst ? code : worst;
-    }
-    for (uint32_t i = 0; i < report->n_scenarios; i++) {
-        for (size_t k = 0; k < report->scenarios[i].n_failures; k++) {
-            enum exit_code code =
-                failure_exit_code(report->scenarios[i].failures[k].id.type);
-            worst = code > worst ? code : worst;
-        }
-    }
-    return worst;
-}
-
 /* --- the life of a report ------------------------------------------------- */
 
 void sweep_report_finalize(struct sweep_report *report)

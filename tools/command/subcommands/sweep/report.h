@@ -14,6 +14,7 @@
 #define TOOLS_SWEEP_REPORT_H
 
 #include "tools/command/causes/baseline.h"
+#include "tools/command/causes/decision.h"
 #include "tools/command/jobs/shards.h"
 #include "tools/command/report/field_rows.h"
 #include "tools/command/report/files.h"
@@ -58,10 +59,13 @@ struct sweep_report {
     struct sweep_corpus corpus; /* Saved failures that were replayed first. */
     struct sweep_scenario *scenarios; /* In the order given. */
     uint32_t n_scenarios;
-    /* With a baseline, each failure counts in `findings`, whose topics are the
-     * scenarios. Only those that were new at once are in their `failures`. */
+    /* With a baseline or another build, each failure counts in `findings`,
+     * whose topics are the scenarios. Their `failures` have those that were new
+     * at once, and an example of each other finding that fails. */
     bool has_baseline;
     struct findings findings;
+    enum exit_code error_code; /* Of an error or an interrupt; not in JSON. */
+    struct decision decision;  /* Set by sweep_decide(). */
     /* Mermaid diagram of the first failure, or NULL; not in JSON. */
     char *diagram;
 };
@@ -100,9 +104,6 @@ void sweep_report_missing(const struct sweep_report *report,
                           const struct sweep_scenario *scenario,
                           struct ranges *missing);
 
-/* Returns the highest exit code of its failures, including the corpus. */
-enum exit_code sweep_report_code(const struct sweep_report *report);
-
 /* Makes a report that has all shards into that of an unsharded sweep. Call it
  * when nothing more is added. */
 void sweep_report_finalize(struct sweep_report *report);
@@ -133,12 +134,28 @@ bool sweep_report_parse(struct sweep_report *report, const char *path,
 enum exit_code sweep_report_merge(struct sweep_report *report,
                                   struct sweep_report *other, const char *path);
 
-/* --- with a baseline (known.c) -------------------------------------------- */
+/* --- the verdict (verdict.c) ---------------------------------------------- */
+
+/* Makes the decision, and sorts and groups the findings. With `strict`, an idle
+ * scenario fails. `is_incomplete` prevents a pass. `baseline` may be NULL. */
+void sweep_decide(struct sweep_report *report, const struct baseline *baseline,
+                  bool strict, bool is_incomplete);
+
+/* Prints the last line, and above it why the sweep is undecided. */
+void sweep_print_verdict(const struct sweep_report *report, FILE *out);
+
+/* --- with a baseline or another build (known.c) --------------------------- */
+
+bool sweep_has_reference(const struct sweep_report *report);
+
+/* Adds to `failures` the examples that only the whole sweep has shown to be
+ * new. A shard leaves that to `merge`. */
+void sweep_list_late_failures(struct sweep_report *report);
 
 /* Returns the scenarios as topics, by their file names. Free its `items`. */
 struct topic_list sweep_topic_list(const struct sweep_report *report);
 
-/* Updates the baseline if that was asked for, and judges the findings by it.
+/* Updates the baseline if that was asked for, and adds its remarks.
  * Returns false, after printing why, if the file cannot be written. */
 bool sweep_apply_baseline(struct baseline *baseline,
                           struct sweep_report *report, bool is_cut_short);
@@ -148,7 +165,7 @@ bool sweep_apply_baseline(struct baseline *baseline,
 uint64_t sweep_unlisted_runs(const struct sweep_report *report,
                              uint32_t scenario);
 
-/* Prints each cause, and the share of the runs that ended at known ones. */
+/* Prints each cause, and the remarks on old ones. */
 void sweep_print_causes(const struct sweep_report *report, FILE *out);
 
 /* --- for people and other programs ---------------------------------------- */
@@ -181,10 +198,6 @@ bool sweep_scenario_is_idle(const struct sweep_report *report,
 
 /* Prints a line for each untested part or scenario (idle.c). */
 void sweep_print_idle(const struct sweep_report *report, FILE *out);
-
-/* Returns `code`; if a scenario is idle, prints that and returns a failure. */
-enum exit_code sweep_strict_exit_code(const struct sweep_report *report,
-                                      enum exit_code code, FILE *out);
 
 /* Prints which shards and seeds are missing, if any (summary.c). */
 void sweep_print_missing(const struct sweep_report *report, FILE *out);

@@ -15,6 +15,16 @@
 #include "tools/command/runner/request.h"
 #include "tools/command/subcommands/sweep/sweep.h"
 
+static bool may_have_cluster(const struct sim_scenario *scenario)
+{
+    for (uint32_t i = 0; i < scenario->n_drawn; i++) {
+        if (strcmp(scenario->drawn[i].path, "nodes") == 0) {
+            return true;
+        }
+    }
+    return scenario->nodes > 1;
+}
+
 static bool read_scenario(struct sweep *sweep, uint32_t i)
 {
     const char *path = sweep->options.scenarios[i];
@@ -32,6 +42,7 @@ static bool read_scenario(struct sweep *sweep, uint32_t i)
         scenario->machine_version = parsed->machine_version;
         scenario->preempts = parsed->preempts;
     }
+    sweep->has_clusters |= parsed != NULL && may_have_cluster(parsed);
     sim_scenario_free(parsed);
     scenario->hash = sim_hash_of(text->bytes, text->size);
     return parsed != NULL;
@@ -47,7 +58,7 @@ bool sweep_init(struct sweep *sweep, const struct sweep_options *options)
     report->max_time_us = options->request.max_time_us;
     report->double_check = options->request.double_check;
     report->guided = options->request.guided;
-    report->has_baseline = options->baseline->path != NULL;
+    report->has_baseline = options->reference->baseline.path != NULL;
     report->single = program_is_type(options->type);
     report->node = sim_strdup(options->request.node);
     strvec_add_all(&report->substituted, program_substituted(options->type));
@@ -92,5 +103,6 @@ void sweep_free(struct sweep *sweep)
     }
     free(sweep->texts);
     sweep__free_corpus(sweep);
+    scratch_clear(&sweep->scratch);
     sweep_report_clear(&sweep->report);
 }

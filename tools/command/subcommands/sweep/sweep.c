@@ -16,9 +16,11 @@
 #include "tools/command/failure/duplicates.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/runner/batches.h"
+#include "tools/command/runner/runner.h"
 
-/* After a sweep by time, samples are traced for its time divided by this. */
-#define TRACING_DIVISOR 10u
+/* A pause repeats all runs on the other build, so the next one comes only after
+ * this many times as many. */
+#define PAUSE_FACTOR 4u
 
 struct sweeper {
     struct plan plan;
@@ -26,6 +28,10 @@ struct sweeper {
     struct duplicates duplicates;
     struct strvec before; /* Files in the failure folder at the start. */
     bool cannot_save;
+    uint64_t next_pause; /* Runs after which open findings may be settled. */
+    bool is_paused; /* It has stopped for that, after a round of all scenarios.
+                     */
+    uint64_t next_seed; /* Where it goes on then. */
 };
 
 /* Returns the scenario as the failed run had it. Free its `bytes`. */
@@ -33,7 +39,7 @@ static struct input_text text_of(const struct sweeper *sweeper, size_t item,
                                  const struct failed_run *failure)
 {
     struct run_request request = sweeper->sweep->options.request;
-    request.continue_after = failure->continue_after;
+    request.continuation = failure->continuation;
     return run_request_instantiate(&request, sweeper->plan.items[item].path,
                                    &sweeper->sweep->texts[item], failure->seed,
                                    failure->draws);
@@ -99,11 +105,32 @@ static char *repeat_of(const struct sweep_options *options, const char *path,
     struct run_request single =
         run_request_single(&options->request, failure->seed, twice);
     memcpy(single.draws, failure->draws, DRAWS_SIZE);
-    single.continue_after = failure->continue_after;
+    single.continuation = failure->continuation;
     return run_request_command(&single, options->program, "run", path);
 }
 
-/* Counts a failure in the findings, and returns whether its cause is known. */
+static struct criteria criteria_so_far(const struct sweep *sweep)
+{
+    const struct baseline *baseline = &sweep->options.reference->baseline;
+    return (struct criteria){baseline, .is_sweep = true,
+                             .accepts_all = baseline->updates};
+}
+
+/* Makes the decision on the runs so far, and returns whether it has the
+ * failures that --stop-after asks for. */
+static bool has_enough(struct sweep *sweep)
+{
+    struct sweep_report *report = &sweep->report;
+    const struct criteria criteria = criteria_so_far(sweep);
+    struct topic_list topics = sweep_topic_list(report);
+    report->decision = decision_make(&report->findings, &topics, &criteria);
+    free(topics.items);
+    return report->decision.failed_runs >= sweep->options.stop_after ||
+           sweep_report_failed(report) >= sweep->options.stop_after;
+}
+
+/* Counts a failure in the findings, and returns whether it is known to be new.
+ */
 static bool add_finding(struct sweep *sweep, size_t item,
                         const struct failed_run *failure)
 {
@@ -112,28 +139,28 @@ static bool add_finding(struct sweep *sweep, size_t item,
                                             sweep->report.n_scenarios);
     failed_run_set(&finding.example.run.repro_command,
                    repeat_of(&sweep->options, path, failure));
-    baseline_consult(sweep->options.baseline, &sweep->report.findings,
-                     &finding);
+    const struct criteria criteria = criteria_so_far(sweep);
+    reference_describe(sweep->options.reference, &finding, false);
+    decision_judge(&sweep->report.findings, &finding, &criteria);
     findings_add(&sweep->report.findings, finding);
-    return finding.is_allowed;
+    return finding.fails;
 }
 
-/* Returns the run's first failure that is not known, or NULL. The later ones
+/* Returns the run's first failure that is new, or NULL. The later ones
  * may only follow from it, so just a shard counts them, for an update by
  * `merge`. */
 static const struct failed_run *new_failure_of(struct sweep *sweep, size_t item,
                                                const struct outcome *outcome)
 {
-    if (!sweep->report.has_baseline) {
+    if (!sweep_has_reference(&sweep->report)) {
         return outcome->failure;
     }
     const struct failed_run *first = NULL;
     bool is_shard = sweep->report.shards.count > 1;
     for (size_t i = 0; i <= outcome->n_survived && (first == NULL || is_shard);
          i++) {
-        const struct failed_run *failure =
-            i < outcome->n_survived ? &outcome->survived[i] : outcome->failure;
-        if (failure != NULL && !add_finding(sweep, item, failure) &&
+        const struct failed_run *failure = outcome_failure_at(outcome, i);
+        if (failure != NULL && add_finding(sweep, item, failure) &&
             first == NULL) {
             first = failure;
         }
@@ -200,6 +227,8 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
             batch->outcomes[i].lacks | batch->outcomes[i].lacks_optional;
         implementation_join_guesses(&sweep->report.guesses,
                                     &batch->outcomes[i].guesses);
+        reference_note_run(sweep->options.reference, &sweep->report.findings,
+                           &self->items[batch->item], &batch->outcomes[i]);
         const struct failed_run *failure =
             new_failure_of(sweep, batch->item, &batch->outcomes[i]);
         if (failure != NULL) {
@@ -218,48 +247,16 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
     }
     if (sweeper->cannot_save) {
         driver_give_up(driver, NULL, NULL);
-    } else if (sweep->options.stop_after > 0 &&
-               sweep_report_failed(&sweep->report) >=
-                   sweep->options.stop_after) {
+    } else if (sweep->options.stop_after > 0 && has_enough(sweep)) {
+        driver_stop(driver);
+    } else if (sweep->report.decision.has_open &&
+               sweep_report_runs(&sweep->report) >= sweeper->next_pause &&
+               batch->item + 1 == self->n_items &&
+               batch->seeds.last < sweep->options.seeds.last) {
+        sweeper->is_paused = true;
+        sweeper->next_seed = batch->seeds.last + 1;
         driver_stop(driver);
     }
-}
-
-void sweep_run(struct sweep *sweep)
-{
-    const struct sweep_options *options = &sweep->options;
-    sweep->end = sweep__replay_corpus(sweep);
-    if (sweep->end != DRIVER_DONE) {
-        return;
-    }
-    struct plan_item *items = sim_calloc(options->n_scenarios, sizeof *items);
-    for (uint32_t i = 0; i < options->n_scenarios; i++) {
-        items[i] = (struct plan_item){.request = options->request,
-                                      .type = options->type,
-                                      .path = options->scenarios[i]};
-        items[i].request.seeds.range = options->seeds;
-        if (sweep->report.has_baseline) {
-            items[i].request.identify = items[i].request.keep_going = true;
-            items[i].request.failures = NULL; /* Known ones are not saved. */
-        }
-    }
-    struct sweeper sweeper = {.plan = options->plan, .sweep = sweep};
-    /* A directory that is not there is made with the first failure. */
-    folder_stems(options->request.failures, "", &sweeper.before);
-    sweeper.plan.items = items;
-    sweeper.plan.n_items = options->n_scenarios;
-    sweeper.plan.take = take_batch;
-    if (!sweep->report.has_baseline) {
-        sweeper.plan.note_death = save_death;
-        sweeper.plan.wants_last_steps = true;
-    }
-    sweeper.plan.progress = options->request.quiet ? PLAN_QUIET : PLAN_LINES;
-    sweep->end = plan_run(&sweeper.plan);
-    sweep__look_for_changes(sweep);
-    sweep_report_finalize(&sweep->report);
-    duplicates_clear(&sweeper.duplicates);
-    strvec_free(&sweeper.before);
-    free(items);
 }
 
 struct sweep_tracer {
@@ -277,26 +274,116 @@ static struct plan_item item_of(const struct tracer *self,
         .path = sim_strdup(options->scenarios[example->topic])};
 }
 
-bool sweep_judge(struct sweep *sweep)
+static struct sweep_tracer tracer_of(struct sweep *sweep)
 {
     const struct sweep_options *options = &sweep->options;
-    struct findings *findings = &sweep->report.findings;
-    if (!sweep->report.has_baseline) {
-        return true;
-    }
+    return (struct sweep_tracer){{&options->plan, &options->request,
+                                  options->type, &sweep->scratch,
+                                  .item_of = item_of},
+                                 options};
+}
 
-    const struct sweep_tracer tracer = {{&options->plan, options->request.node,
-                                         options->type, .item_of = item_of},
-                                        options};
-    uint64_t time_us = options->plan.time_us;
-    tracer_identify(&tracer.base, findings,
-                    time_us > 0 ? wall_clock_us() + time_us / TRACING_DIVISOR
-                                : UINT64_MAX);
-    bool good = sweep_apply_baseline(options->baseline, &sweep->report,
-                                     sweep->end != DRIVER_DONE);
-    return tracer_save_failing(&tracer.base, findings,
-                               options->request.failures) &&
+static void finish_reference(struct sweep *sweep, const struct tracer *tracer)
+{
+    struct topic_list topics = sweep_topic_list(&sweep->report);
+    findings_sort(&sweep->report.findings);
+    if (!reference_finish(sweep->options.reference, tracer,
+                          &sweep->report.findings, &topics)) {
+        sweep->end =
+            runner_is_interrupted() ? DRIVER_INTERRUPTED : DRIVER_GIVEN_UP;
+    }
+    free(topics.items);
+}
+
+/* Runs the plan. With --stop-after, it pauses to look for failures in the other
+ * build, because only a new one counts. */
+static void run_plan(struct sweeper *sweeper, struct plan_item *items,
+                     const struct tracer *tracer)
+{
+    struct sweep *sweep = sweeper->sweep;
+    uint64_t end_us = wall_clock_us() + sweeper->plan.time_us;
+    sweep->end = plan_run(&sweeper->plan);
+    while (sweep->end == DRIVER_STOPPED && sweeper->is_paused) {
+        finish_reference(sweep, tracer);
+        if (sweep->end != DRIVER_STOPPED || has_enough(sweep)) {
+            return;
+        }
+
+        for (size_t i = 0; i < sweeper->plan.n_items; i++) {
+            items[i].request.seeds.range.first = sweeper->next_seed;
+        }
+        if (sweeper->plan.time_us > 0) {
+            uint64_t now_us = wall_clock_us();
+            sweeper->plan.time_us = end_us > now_us ? end_us - now_us : 1;
+        }
+        sweeper->is_paused = false;
+        sweeper->next_pause = PAUSE_FACTOR * sweep_report_runs(&sweep->report);
+        sweep->end = plan_run(&sweeper->plan);
+    }
+    if (sweep->end == DRIVER_DONE || sweep->end == DRIVER_STOPPED) {
+        finish_reference(sweep, tracer);
+    }
+}
+
+void sweep_run(struct sweep *sweep)
+{
+    const struct sweep_options *options = &sweep->options;
+    const struct sweep_tracer tracer = tracer_of(sweep);
+    sweep->end = reference_begin(options->reference, &tracer.base,
+                                 &sweep->report.findings)
+                     ? sweep__replay_corpus(sweep)
+                     : DRIVER_GIVEN_UP;
+    if (sweep->end != DRIVER_DONE) {
+        return;
+    }
+    struct plan_item *items = sim_calloc(options->n_scenarios, sizeof *items);
+    for (uint32_t i = 0; i < options->n_scenarios; i++) {
+        items[i] = (struct plan_item){.request = options->request,
+                                      .type = options->type,
+                                      .path = options->scenarios[i]};
+        items[i].request.seeds.range = options->seeds;
+        reference_prepare(options->reference, &items[i]);
+    }
+    struct sweeper sweeper = {.plan = options->plan, .sweep = sweep};
+    /* A directory that is not there is made with the first failure. */
+    folder_stems(options->request.failures, "", &sweeper.before);
+    sweeper.plan.items = items;
+    sweeper.plan.n_items = options->n_scenarios;
+    sweeper.plan.take = take_batch;
+    if (!sweep_has_reference(&sweep->report)) {
+        sweeper.plan.note_death = save_death;
+        sweeper.plan.wants_last_steps = true;
+    }
+    sweeper.plan.progress = options->request.quiet ? PLAN_QUIET : PLAN_LINES;
+    run_plan(&sweeper, items, &tracer.base);
+    sweep__look_for_changes(sweep);
+    sweep_report_finalize(&sweep->report);
+    duplicates_clear(&sweeper.duplicates);
+    strvec_free(&sweeper.before);
+    free(items);
+}
+
+bool sweep_judge(struct sweep *sweep)
+{
+    const struct run_request *request = &sweep->options.request;
+    const struct sweep_tracer tracer = tracer_of(sweep);
+    struct baseline *baseline = &sweep->options.reference->baseline;
+    bool is_cut_short = sweep->end != DRIVER_DONE;
+    bool good = sweep_apply_baseline(baseline, &sweep->report, is_cut_short);
+    sweep->report.error_code =
+        driver_exit_code(good ? sweep->end : DRIVER_GIVEN_UP);
+    if (!sweep->has_clusters) { /* Single nodes are all that it is meant to
+                                   test. */
+        sweep->report.findings.single_node_runs = 0;
+    }
+    sweep_decide(&sweep->report, baseline,
+                 request->strict && sweep->end != DRIVER_INTERRUPTED,
+                 is_cut_short || !good);
+    good = tracer_save_failing(&tracer.base, &sweep->report.findings,
+                               request->failures) &&
            good;
+    sweep_list_late_failures(&sweep->report);
+    return good;
 }
 
 const char *sweep_first_saved(const struct sweep *sweep,

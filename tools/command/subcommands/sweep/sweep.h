@@ -8,6 +8,7 @@
 #ifndef TOOLS_SWEEP_H
 #define TOOLS_SWEEP_H
 
+#include "tools/command/causes/reference.h"
 #include "tools/command/jobs/plan.h"
 #include "tools/command/subcommands/sweep/report.h"
 
@@ -22,8 +23,8 @@ struct sweep_options {
     bool by_time;        /* Whether only --time limits the seeds. */
     uint64_t stop_after; /* Number of failures that ends the sweep, or 0. */
     bool corpus;         /* Whether the saved failures are replayed first. */
-    struct baseline *baseline; /* The known causes, if it has a `path`. */
-    FILE *out;                 /* Stream on which failures are printed. */
+    struct reference *reference; /* What tells old failures from new ones. */
+    FILE *out;                   /* Stream on which failures are printed. */
 };
 
 struct sweep_corpus_file;
@@ -34,6 +35,8 @@ struct sweep {
     size_t n_corpus;
     struct sweep_report report;
     struct input_text *texts; /* The scenarios as they were at the start. */
+    bool has_clusters;        /* Whether any run may have several nodes. */
+    struct scratch scratch;   /* Temporary files. */
     enum driver_end end;      /* Why the sweep ended. */
 };
 
@@ -45,7 +48,7 @@ bool sweep_init(struct sweep *sweep, const struct sweep_options *options);
  * terminal, and elsewhere prints a line on stderr now and then. */
 void sweep_run(struct sweep *sweep);
 
-/* Traces the findings, judges them by the baseline, and saves those that fail.
+/* Makes the decision, and saves the findings that fail.
  * Returns false, after printing why, if a file cannot be written. */
 bool sweep_judge(struct sweep *sweep);
 

@@ -12,8 +12,8 @@
 #include "sim/base/text.h"
 #include "sim/check/checker.h"
 #include "sim/node/node_type.h"
-#include "tools/command/causes/baseline.h"
 #include "tools/command/causes/known.h"
+#include "tools/command/causes/reference.h"
 #include "tools/command/cli/option_types.h"
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/progress_bar.h"
@@ -96,7 +96,9 @@ static const struct option_row options[] = {
          "composed runs at one that follows from it; 'git' derives it from the "
          "hash of the checked-out commit. The other topics keep their seeds."},
     {.group = plan_rows, .offset = offsetof(struct test, workers)},
-    {.group = baseline_rows, .offset = offsetof(struct test, baseline)},
+    {.group = reference_rows, .offset = offsetof(struct test, reference)},
+    {.group = baseline_rows,
+     .offset = offsetof(struct test, reference.baseline)},
     {.name = "stop-after",
      .value = "N",
      OPTION_FIELD(struct test, stop_after),
@@ -230,7 +232,7 @@ static void init_test(struct test *test)
     strvec_add_all(&verdict->set, &test->request.set);
     verdict->scope = scope_of_test(test->type);
     verdict->unchecked = hidden_properties(test->type);
-    verdict->has_baseline = test->baseline.path != NULL;
+    verdict->has_baseline = test->reference.baseline.path != NULL;
     verdict->rules = test->request.rules;
     verdict->shards = shards_one(test->workers.shard, test->workers.shards);
     test->budget.first_seed = test->start.given ? test->start.value : 1;
@@ -292,11 +294,11 @@ static enum exit_code run_and_report(struct test *test)
         return EXIT_BAD_INPUT;
     }
     verdict->settings = hash_settings(test);
-    bool good = test_explain_findings(test) && test->end != DRIVER_GIVEN_UP;
+    bool good = test_explain_findings(test);
     FILE *out = report_files_out(&test->files);
     progress_bar_clear(&test->bar);
     if (test_n_failing_causes(verdict) > 0 && !test->request.quiet &&
-        !verdict->has_baseline) {
+        !reference_is_given(&test->reference)) {
         known_print_advice(out);
     }
     if (!test->verbose) {
@@ -326,7 +328,7 @@ static enum exit_code run_and_report(struct test *test)
     if (runner_is_interrupted()) {
         return EXIT_INTERRUPTED;
     }
-    return good ? test_verdict_exit_code(verdict) : EXIT_BAD_INPUT;
+    return good ? verdict->decision.exit_code : EXIT_BAD_INPUT;
 }
 
 static enum exit_code cmd_test(const struct command_line *line)
@@ -335,6 +337,8 @@ static enum exit_code cmd_test(const struct command_line *line)
     char *path = self_path(line->program);
     test->program = line->program;
     test->preview = test_preview;
+    test->reference.allow = &test->request.allow;
+    test->reference.rules_fail = test->request.rules;
     test->index_page =
         test->pages != NULL ? sim_format("%s/index.html", test->pages) : NULL;
     test->workers.executable = path;
@@ -343,7 +347,7 @@ static enum exit_code cmd_test(const struct command_line *line)
     test->plan.swarms = shipped_swarms();
     enum exit_code code = EXIT_BAD_INPUT;
     if (check_options(test, line) &&
-        baseline_load(&test->baseline, "test", test->workers.shards)) {
+        reference_open(&test->reference, "test", test->workers.shards)) {
         report_files_warn_of_builtin(&test->files, test->pages,
                                      test->request.node);
         code = run_request_load(&test->request, NULL, NULL, line, &test->type);

@@ -22,6 +22,8 @@
 #include "tools/command/causes/tracer.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/progress_bar.h"
+#include "tools/command/cli/quoting.h"
+#include "tools/command/cli/scratch.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/diagnosis/diagnosis.h"
@@ -65,11 +67,6 @@
 /* With --no-shrink, all rates together get the search's runs divided by this.
  */
 #define QUICK_RATE_DIVISOR 20u
-
-/* With --no-shrink, a run is not repeated if it has more than the search's
- * steps divided by this, and more than the minimum. */
-#define QUICK_STEPS_DIVISOR 50u
-#define MIN_QUICK_STEPS 4000u
 
 /* For the rate of a step that hangs, a run is given this long. One that is only
  * slow has another site, so it lowers the rate. */
@@ -115,38 +112,6 @@ static void announce_hang(const struct finding *finding)
     if (failure_is_hung_program(&finding->id)) {
         program_announce_hang(finding->example.run.steps);
     }
-}
-
-struct test_tracer {
-    struct tracer base;
-    struct test *test;
-};
-
-static struct plan_item item_of(const struct tracer *self,
-                                const struct finding_example *example)
-{
-    const struct test_source source = {
-        example->topic, .name = example->scenario, .file = example->file};
-    return test_item(((const struct test_tracer *)self)->test, &source);
-}
-
-static void show_tracing(const struct tracer *self)
-{
-    struct test *test = ((const struct test_tracer *)self)->test;
-    if (!test->request.quiet && progress_bar_due(&test->bar)) {
-        progress_bar_draw(&test->bar, wall_clock_us() - test->bar.started_us,
-                          test->time_us, "explaining failures");
-    }
-}
-
-static struct test_tracer tracer_of(struct test *test)
-{
-    uint64_t max_steps =
-        sim_max(test->n_steps / QUICK_STEPS_DIVISOR, MIN_QUICK_STEPS);
-    return (struct test_tracer){{&test->workers, test->request.node, test->type,
-                                 item_of, show_tracing,
-                                 test->no_shrink ? max_steps : 0},
-                                test};
 }
 
 /* --- rates ---------------------------------------------------------------- */
@@ -195,7 +160,7 @@ static void measure_rate(struct test *test, const char *saved, uint64_t runs,
     if (time_us >= MIN_SHRINK_US && artifact_read(saved, artifact) &&
         artifact->seed < UINT64_MAX - runs) {
         source.file =
-            test_write_scratch(test, "rate", artifact->expanded.bytes);
+            scratch_write(&test->scratch, "rate", artifact->expanded.bytes);
     }
     if (source.file != NULL) {
         struct plan_item item = test_item(test, &source);
@@ -416,7 +381,7 @@ static void shrink_all(struct test *test)
 void test_preview(struct test *test, bool may_explain)
 {
     const struct finding *first = test->verdict.findings.items;
-    while (!test_finding_fails(&test->verdict, first)) {
+    while (!first->fails) {
         first++;
     }
     struct finding copy = *first;
@@ -427,12 +392,12 @@ void test_preview(struct test *test, bool may_explain)
     example->rule = example->rule != NULL ? sim_strdup(example->rule) : NULL;
     test->has_previewed = true;
     /* A later run may become the example, so this file is not kept. */
-    const struct test_tracer tracer = tracer_of(test);
+    const struct test_tracer tracer = test_tracer_of(test);
     struct finding *shown = &copy;
     if (may_explain && copy.id.type != FAILURE_DIED &&
-        test_scratch_folder(test) != NULL &&
-        tracer_save(&tracer.base, &shown, 1, test->scratch)) {
-        strvec_add(&test->scratch_files, "%s", example->run.saved_path);
+        scratch_folder(&test->scratch) != NULL &&
+        tracer_save(&tracer.base, &shown, 1, test->scratch.folder)) {
+        strvec_add(&test->scratch.files, "%s", example->run.saved_path);
     }
     progress_bar_clear(&test->bar);
     if (!runner_is_interrupted()) {
@@ -448,6 +413,24 @@ void test_preview(struct test *test, bool may_explain)
     free(example->rule);
 }
 
+/* Returns a command that needs no saved failure, to be freed; or NULL. */
+static char *lasting_repeat(const struct test_verdict *verdict,
+                            const struct finding *finding, const char *program)
+{
+    const struct finding_example *example = &finding->example;
+    if (test_topics[example->topic].kind != TOPIC_FOLLOW_UP ||
+        example->is_on_new_cluster || example->stored.scenario == NULL) {
+        return test_repeat_command(verdict, finding, program);
+    }
+    struct sim_text command = {0};
+    char *run = quoting_with_node(program, "run", "-", verdict->node);
+    sim_text_put(&command, "printf %s");
+    quoting_add(&command, example->stored.scenario);
+    sim_text_add(&command, " | %s", run);
+    free(run);
+    return command.bytes;
+}
+
 bool test_apply_baseline(struct baseline *baseline,
                          struct test_verdict *verdict, const char *program)
 {
@@ -457,7 +440,7 @@ bool test_apply_baseline(struct baseline *baseline,
     for (size_t i = 0; i < verdict->findings.count; i++) {
         struct finding *finding = &verdict->findings.items[i];
         failed_run_set(&finding->example.run.repro_command,
-                       test_repeat_command(verdict, finding, program));
+                       lasting_repeat(verdict, finding, program));
     }
 
     enum known_extent extent = KNOWN_OF_ALL;
@@ -473,38 +456,20 @@ bool test_apply_baseline(struct baseline *baseline,
     return good;
 }
 
-/* Saves the attacks that are about to get an entry in the baseline, because
- * only a file can repeat them. */
-static bool save_new_attacks(struct test *test, const struct tracer *tracer)
-{
-    bool good = true;
-    for (size_t i = 0; i < test->verdict.findings.count && good; i++) {
-        struct finding *finding = &test->verdict.findings.items[i];
-        if (finding_is_known(finding) && finding->example.file != NULL &&
-            findings_is_cause(&test->verdict.findings, finding) &&
-            baseline_find(&test->baseline, &finding->identity) == NULL) {
-            good = tracer_save(tracer, &finding, 1, test->request.failures);
-        }
-    }
-    return good;
-}
-
 bool test_explain_findings(struct test *test)
 {
-    const struct test_tracer tracer = tracer_of(test);
+    const struct test_tracer tracer = test_tracer_of(test);
     struct findings *findings = &test->verdict.findings;
     uint64_t began_us = wall_clock_us();
-    if (test->verdict.has_baseline) {
-        tracer_identify(&tracer.base, findings,
-                        test->time_us > 0 ? began_us + test_left_us(test)
-                                          : UINT64_MAX);
-    }
-
-    bool good = !test->baseline.updates || save_new_attacks(test, &tracer.base);
     progress_bar_clear(&test->bar);
-    good =
-        test_apply_baseline(&test->baseline, &test->verdict, test->program) &&
-        good;
+    bool good = test_apply_baseline(&test->reference.baseline, &test->verdict,
+                                    test->program);
+    if (!good) {
+        test->verdict.has_error = test->verdict.is_cut_short = true;
+    }
+    test->verdict.error_code =
+        driver_exit_code(good ? test->end : DRIVER_GIVEN_UP);
+    test_decide(&test->verdict, &test->reference.baseline);
     good =
         tracer_save_failing(&tracer.base, findings, test->request.failures) &&
         good;

@@ -11,7 +11,7 @@
  * workers first find its lines in the Raft's source. Nothing is kept. */
 void test_preview(struct test *test, bool may_explain);
 
-/* Applies the baseline, saves and explains the examples that fail, and groups
+/* Makes the decision, saves and explains the examples that fail, and groups
  * them by cause. Returns false, after printing why, if a file could not be
  * written. */
 bool test_explain_findings(struct test *test);
@@ -20,7 +20,7 @@ bool test_explain_findings(struct test *test);
 void test_shrink_and_draw(struct test *test);
 
 /* Updates the baseline if that was asked for and the test is complete, and then
- * judges the verdict by it. Returns false, after printing why, if the file
+ * adds its remarks. Returns false, after printing why, if the file
  * cannot be written. Without a baseline, it does nothing. */
 bool test_apply_baseline(struct baseline *baseline,
                          struct test_verdict *verdict, const char *program);

@@ -90,6 +90,7 @@ static const struct help_line results[] = {
                   "stall. The verdict is then not a pass."},
     {"allowed", "Only checks failed that --allow waives."},
     {"known", "Runs failed only for causes that --baseline accepts."},
+    {"old", "Runs failed only for causes that the build of --against has too."},
     {"not tested", "The topic's line, which -v prints, says why. With --json, "
                    "each topic also lists the scenarios that were left out, "
                    "with their reasons, as \"omitted\"."},

@@ -17,8 +17,7 @@ worst_failure_of_topic(const struct test_verdict *verdict, uint32_t topic)
 {
     for (size_t i = 0; i < verdict->findings.count; i++) {
         const struct finding *finding = &verdict->findings.items[i];
-        if (test_finding_runs(finding, topic) > 0 &&
-            test_finding_fails(verdict, finding)) {
+        if (test_finding_runs(finding, topic) > 0 && finding->fails) {
             return finding;
         }
     }
@@ -35,7 +34,8 @@ static struct junit_case case_of_topic(const struct test_verdict *verdict,
         one.failure = test_labels[failure->result].name;
         sim_text_put(&one.message, failure->example.text);
         known_add_standing(&one.message, failure);
-    } else if (verdict->has_baseline && test_is_wholly_waived(verdict, topic)) {
+    } else if (verdict->decision.known_runs > 0 &&
+               test_is_wholly_waived(verdict, topic)) {
         sim_text_put(&one.message, "each run ended at a known or waived cause");
     } else if (test_topic_result(verdict, topic) == TEST_NOT_TESTED) {
         test_add_why_untested(&one.message, verdict, topic);

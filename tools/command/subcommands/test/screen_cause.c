@@ -8,6 +8,7 @@
 #include "sim/base/text.h"
 #include "sim/rules/rules.h"
 #include "tools/command/causes/findings.h"
+#include "tools/command/causes/known.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failure.h"
@@ -66,7 +67,7 @@ char *test_repeat_command(const struct test_verdict *verdict,
     request = run_request_single(&request, example->run.seed,
                                  finding->id.type == FAILURE_NOT_REPEATABLE);
     request.set = verdict->set;
-    request.continue_after = example->run.continue_after;
+    request.continuation = example->run.continuation;
     request.rules = finding->result == TEST_DEVIATES;
     request.portable = true;
     request.election_timeout_us = verdict->election_timeout_us;
@@ -183,8 +184,7 @@ bool test_is_warning(const struct test_verdict *verdict,
                      const struct finding *finding)
 {
     return finding->result == TEST_DEVIATES && !finding->is_allowed &&
-           !finding->is_old_deviation &&
-           !test_finding_fails(verdict, finding) &&
+           !finding->is_old_deviation && !finding->fails &&
            test_is_cause(verdict, finding);
 }
 
@@ -221,6 +221,7 @@ void test_print_cause(const struct test_verdict *verdict,
     }
     sim_text_put(&text, cause->example.text);
     test_print_paragraph(&text, INDENT, out);
+    known_print_standing(cause, INDENT, out);
     diagnosis_print_cause(diagnosis, INDENT, out);
     if (rule != NULL && !cause->is_allowed) {
         sim_text_add(&text, "The rule %s: %s", rule, text_of_rule(rule));

@@ -92,9 +92,12 @@ static void add_waived_checks(struct test_last_line *end,
 static void add_known_causes(struct test_last_line *end,
                              const struct test_verdict *verdict)
 {
-    note_count(
-        end, known_count(&verdict->findings), "known cause",
-        known_share(test_known_runs(verdict), test_verdict_runs(verdict)).text);
+    const struct sim_phrase share =
+        known_share(&verdict->findings, verdict->decision.known_runs,
+                    test_verdict_runs(verdict));
+    if (share.text[0] != '\0') {
+        add_note(end, share.text);
+    }
 }
 
 static void add_untested_notes(struct test_last_line *end,
@@ -125,19 +128,14 @@ struct test_last_line test_last_line_of(const struct test_verdict *verdict,
                                         size_t width)
 {
     size_t failures = test_n_failing_causes(verdict);
-    struct test_last_line end = {.width = width};
+    const struct test_label label =
+        decision_label(&verdict->decision, verdict->shards.count > 1);
+    struct test_last_line end = {
+        .word = label.word, .style = label.style, .width = width};
     sim_text_put(&end.line, ": ");
     if (failures > 0) {
-        end.word = "FAILED";
-        end.style = TERMINAL_BAD;
         test_add_count(&end.line, failures, "cause");
         sim_text_put(&end.line, " in ");
-    } else if (test_verdict_is_undecided(verdict)) {
-        end.word = "UNDECIDED";
-        end.style = TERMINAL_CAUTION;
-    } else {
-        end.word = verdict->shards.count > 1 ? "SHARD PASSED" : "PASSED";
-        end.style = TERMINAL_GOOD;
     }
     test_add_count(&end.line, test_verdict_runs(verdict), "run");
     if (end.style == TERMINAL_GOOD &&

@@ -90,12 +90,21 @@ static void print_briefly(const struct screen *screen,
     const struct finding_example *example = &cause->example;
     const struct diagnosis_location *location =
         diagnosis_first_location(&example->diagnosis);
+    if (cause->is_old_deviation && !cause->is_allowed) {
+        const struct test_label *label =
+            &test_labels[screen->verdict->has_baseline ? TEST_KNOWN : TEST_OLD];
+        terminal_print(out, label->style, label->word);
+        fprintf(out, ": Some runs break the rule %s without harm\n",
+                cause->id.rule);
+        return;
+    }
     print_title(cause, out);
-    if (cause->is_allowed || cause->is_old_deviation) {
+    if (cause->is_allowed) {
         return;
     }
     if (shows_text) {
         terminal_wrap(out, cause->example.text, INDENT, terminal_width(out));
+        known_print_standing(cause, INDENT, out);
     }
     if (location != NULL) {
         const struct diagnosis_frame *frame = location->frames;
@@ -127,8 +136,7 @@ static void print_briefly(const struct screen *screen,
 static const struct finding *worst_cause(const struct test_verdict *verdict)
 {
     const struct finding *finding = verdict->findings.items;
-    while (!test_is_cause(verdict, finding) ||
-           !test_finding_fails(verdict, finding)) {
+    while (!test_is_cause(verdict, finding) || !finding->fails) {
         finding++;
     }
     return finding;
@@ -205,6 +213,7 @@ static void print_fully(const struct screen *screen,
 {
     print_title(cause, out);
     terminal_wrap(out, cause->example.text, INDENT, terminal_width(out));
+    known_print_standing(cause, INDENT, out);
     if (source_rows > 0) {
         test_print_source(&cause->example.diagnosis, source_rows, out);
     }
@@ -282,7 +291,7 @@ static void print_failed_test(const struct screen *screen, FILE *out)
     for (size_t i = verdict->findings.count; i-- > 0;) {
         const struct finding *finding = &verdict->findings.items[i];
         if (finding != worst && test_is_cause(verdict, finding) &&
-            (!screen->is_quiet || test_finding_fails(verdict, finding))) {
+            (!screen->is_quiet || finding->fails)) {
             print_briefly(screen, finding, true, out);
             fputc('\n', out);
         }
@@ -321,7 +330,8 @@ static void print_what_held(const struct test_verdict *verdict,
     test_print_paragraph(&text, 0, out);
 }
 
-/* Prints the first `max_shown` causes, and counts the others. */
+/* Prints the old causes and the first `max_shown` others, and counts the rest.
+ */
 static void print_harmless_causes(const struct screen *screen, size_t max_shown,
                                   bool shows_texts, FILE *out)
 {
@@ -329,7 +339,8 @@ static void print_harmless_causes(const struct screen *screen, size_t max_shown,
     size_t count = 0;
     for (size_t i = 0; i < verdict->findings.count; i++) {
         const struct finding *finding = &verdict->findings.items[i];
-        if (test_is_cause(verdict, finding) && ++count <= max_shown) {
+        if (test_is_cause(verdict, finding) &&
+            (finding_is_known(finding) || ++count <= max_shown)) {
             print_briefly(screen, finding, shows_texts, out);
         }
     }

@@ -1,0 +1,129 @@
+`--against` fails a test or a sweep only for what another build does not have. pairs_of_defects.py has more pairs.
+
+  $ [ "$(uname -m)" = x86_64 ] && [ -z "$(left_out symbols)" ] || exit 80
+  $ build() {
+  >   mkdir "$1"; (cd "$1"; raftsim init >out; sed -i -e '1i#include <assert.h>' -e "$2" my_raft.c
+  >   cc -g $3 -shared -fPIC -I"$(raftsim --includedir)" my_raft.c my_node.c -o my.so)
+  > }
+  $ check() { raftsim test --runs required --no-shrink --node "$@"; }
+  $ sweep() { raftsim sweep test/churn --portable --seeds 1..50 -q --node "$@"; }
+  $ brief() { unwrap | pick -o 'It counts as new[^.]*|No run with several nodes|(SHARD )?(PASSED|FAILED|UNDECIDED):[^(]*[a-z]'; }
+  $ show() { python3 -c "import json; r = json.load(open('$1')); print($2)"; }
+  $ old_votes='s/CANDIDATE && reply->term == raft->term/CANDIDATE/'
+  $ half_wins='s/is_majority(raft, votes)/2 * votes >= raft->config.n_servers/'
+  $ jitter='s|rand() %|rand() / 7 %|'
+  $ asserts() { echo "s/^    if (message->term > raft->term) {/assert($1);\n&/"; }
+
+## An identical run is old and a changed step is new, also without debug information
+
+  $ build old "$old_votes" -s; build new "$old_votes; /voted_for == 0/d" -s
+  $ sweep old/my.so --against old/my.so --json r.json | pick '^old|^PASSED'; test ! -e raftsim-failures
+  old: Node 2 counts votes of an older term (8 runs)
+  PASSED: 50 runs; 1 old cause ended 16% of the runs (--node old/my.so)
+  $ show r.json "r['verdict'], r['against']['runs'], {f['against']['runs'] for f in r['findings']}"
+  passed 0 {'identical'}
+  $ check new/my.so --against old/my.so --stop-after 1 | brief
+  It counts as new: both builds take the same steps until the guilty one, and the other build gets that right
+  FAILED: 1 cause in 1 run; 14 topics not reached
+  [1]
+
+## The other build is started only for a failure, and one that cannot be loaded is an error
+
+  $ build good ''; build bad "$half_wins"; echo text >text.so
+  $ sweep good/my.so --against ./text.so | brief
+  PASSED: 50 runs
+  $ check bad/my.so --against ./text.so 2>err | brief
+  UNDECIDED: 2 runs; 14 topics not reached; the test was cut short
+  [2]
+  $ pick -o 'against.*cannot load ./text.so' <err
+  against: ended with exit code 3 before its report: raftsim: cannot load ./text.so
+  $ refused check good/my.so --against ./none.so
+  raftsim: --against './none.so': no such Raft; give what --node takes, such as a path with a '/'
+  $ refused check good/my.so --against good/my.so --baseline b.json
+  raftsim: --against and --baseline both say which failures are old; give one of them
+
+## After a change of timing, a cause has to show in the other build, and not much less often (all)
+
+  $ build old "$(asserts 'message->term < 4 || raft->config.n_servers != 5 || from != 5')"
+  $ build good ''; build same "$jitter; $(asserts 'message->term < 4 || raft->config.n_servers != 5 || from != 5')"
+  $ sweep same/my.so --against old/my.so | brief
+  PASSED: 50 runs; 1 old cause ended 26% of the runs
+  $ sweep same/my.so --against good/my.so --json r.json | brief
+  It counts as new: the other build has not failed in this way, neither in the same runs nor with further seeds
+  FAILED: 13 of 50 runs
+  [3]
+  $ show r.json "r['verdict'], r['exit_code'], r['failed'] > 0"
+  failed 3 True
+  $ sweep same/my.so --against good/my.so --seeds 1..100000 --stop-after 1 | brief
+  $ sweep same/my.so --against old/my.so --seeds 1..120 --stop-after 1 | brief
+  $ build rare "$(asserts 'message->term < 3 || SAFE')" '-DSAFE=from!=5'; build often "$jitter; $(asserts 'message->term < 3 || SAFE')" -DSAFE=0
+  $ sweep often/my.so --against rare/my.so | brief
+  It counts as new: only this build fails so in 37 runs, and only the other in 0
+  FAILED: 46 of 50 runs; 1 old cause ended 8% of the runs
+  [3]
+
+## Shards give the verdict of one test or sweep (all)
+
+  $ build old "$old_votes"; build same "$old_votes; $jitter"; build new "$old_votes; $jitter; $half_wins"
+  $ both() {
+  >   rm -f [12].json; for i in 1 2; do $1 $2/my.so --against old/my.so --shard $i/2 --json $i.json >out 2>&1; done
+  >   $1 $2/my.so --against old/my.so 2>err | brief; raftsim merge 2.json 1.json | brief
+  > }
+  $ both check same
+  $ both sweep new
+  $ sweep old/my.so --shard 1/2 --json 1.json >out; sweep old/my.so --against old/my.so --shard 2/2 --json 2.json >out
+  $ refused raftsim merge 1.json 2.json
+
+## A new breach is found behind an old one that fails the same check (all)
+
+  $ asks='/^static void campaign/,/^}/{/save_vote/d; s/count_vote/save_vote(raft); &/}'
+  $ grants='/^static void on_request_vote/,/^}/{/save_vote/d; s/send_to.*/& if (reply.ok) save_vote(raft);/}'
+  $ build old "$asks"; build new "$asks; $grants"; sweep old/my.so --seeds 1..3 --baseline b.json --update-baseline | brief
+  $ sweep new/my.so --seeds 1..3 --baseline b.json | pick 'Cause:|^FAILED'
+  $ sweep new/my.so --seeds 1..3 --against old/my.so | tee out | pick 'Cause:|^FAILED'
+  $ $(sed -n 's/^ *Repeat: //p' out) | unwrap | pick -o 'node . [a-z ]* in term' | sort -u
+
+## An old cause that ends each run of a cluster leaves the verdict undecided (all)
+
+  $ build old "$(asserts 0)"
+  $ check old/my.so --against old/my.so | brief
+  No run with several nodes
+  UNDECIDED: 45 runs; 1 old cause ended 97% of the runs
+  [1]
+  $ sweep old/my.so --seeds 1..3 --baseline b.json --update-baseline --junit r.xml | brief
+  Wrote b.json with 1 cause, 1 of them new.
+  No run with several nodes
+  UNDECIDED: 3 runs; 1 known cause ended 100% of the runs
+  [1]
+  $ pick -o 'type="undecided"' <r.xml
+  type="undecided"
+
+A sweep that has only single nodes can pass.
+
+  $ build lone 's/^    raft->term++;/&assert(rand() % 4);/'
+  $ echo '{"nodes": 1, "duration": "1s"}' >one.json
+  $ raftsim sweep one.json --seeds 1..10 -q --node lone/my.so --against lone/my.so | brief
+
+## A baseline repeats an attack without another file (all)
+
+  $ build old 's/if (raft->log.index..term == raft->term)/if (index > 0)/'
+  $ check old/my.so --baseline b.json --update-baseline | brief; test ! -e raftsim-failures
+  Wrote b.json with 1 cause, 1 of them new.
+  PASSED: 45 runs; 1 known cause ended 0% of the runs
+  $ show b.json "r['causes'][0]['repeat']" >repeat; cut -c 1-9 repeat; sh repeat | pick -o '^FAILED: [a-z_]*'
+  raftsim r
+  FAILED: leader_completeness
+  [1]
+
+## Two checkouts of a Raft in Python are compared (all)
+
+  $ for folder in old new; do mkdir $folder; raftsim help example-node >$folder/my_node.py; done
+  $ raftsim help example | sed 's/def campaign.*/&\n        assert self.term < 3/' >old/my_raft.py
+  $ sed '1i# moved' old/my_raft.py >new/my_raft.py; sweep new/my_node.py --seeds 1..2 --against old/my_node.py | brief
+  No run with several nodes
+  UNDECIDED: 2 runs; 1 old cause ended 100% of the runs
+  [1]
+  $ sed -i 's/term < 3/term < 2/' new/my_raft.py; sweep new/my_node.py --seeds 1..2 --against old/my_node.py | brief
+  It counts as new: both builds take the same steps until the guilty one, and the other build gets that right
+  FAILED: 2 of 2 runs
+  [3]

@@ -1,0 +1,62 @@
+/* The verdict of `test`, `sweep` and `merge`. Their last lines, exit codes and
+ * reports, and --stop-after, only read what is decided here. */
+#ifndef TOOLS_CAUSES_DECISION_H
+#define TOOLS_CAUSES_DECISION_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "tools/command/causes/baseline.h"
+#include "tools/command/causes/findings.h"
+#include "tools/command/cli/command.h"
+
+/* All that a decision depends on besides the runs. */
+struct criteria {
+    const struct baseline *baseline; /* NULL, or without a `path`, for none. */
+    bool
+        is_sweep; /* Any missed expectation fails, and the highest code wins. */
+    bool rules_fail; /* In a test, a rule that is broken without harm fails. */
+    bool is_shard;   /* Other shards have the rest of the runs. */
+    bool is_incomplete; /* The command has its own reason not to pass. */
+    /* The highest exit code of what has failed without being a finding. */
+    enum exit_code other_code;
+    enum exit_code error_code; /* That of an error or an interrupt, or 0. */
+
+    /* These two are only for a search that is still under way. */
+    bool skips_rates;
+    bool accepts_all; /* The baseline is going to get each cause. */
+};
+
+enum decision_result { DECISION_UNDECIDED, DECISION_PASSED, DECISION_FAILED };
+
+struct decision {
+    enum decision_result result;
+    enum exit_code exit_code; /* It is 0 exactly if the result is a pass. */
+    uint64_t failed_runs;     /* Of the findings that fail. */
+    uint64_t known_runs; /* Those, without attacks, that an old cause ended. */
+    /* Either of these prevents a pass. */
+    bool is_all_known; /* No run with several nodes got past an old cause. */
+    bool has_open;     /* It is not known whether some failure is old. */
+};
+
+/* Returns the verdict, and sets the judgement in each finding. It reads neither
+ * an earlier judgement, nor the order or the grouping of the findings, nor a
+ * clock or a file. */
+struct decision decision_make(struct findings *findings,
+                              const struct topic_list *topics,
+                              const struct criteria *criteria);
+
+/* Sets as much of one finding's judgement as does not depend on other runs. If
+ * that fails, so does the decision. */
+void decision_judge(const struct findings *findings, struct finding *finding,
+                    const struct criteria *criteria);
+
+/* Returns the result's name in JSON, and the word that begins the last line. */
+struct test_label decision_label(const struct decision *decision,
+                                 bool is_shard);
+
+/* Returns the sentences on `is_all_known` or `has_open`; NULL without either.
+ */
+const char *decision_doubt(const struct decision *decision);
+
+#endif

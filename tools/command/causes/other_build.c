@@ -1,0 +1,106 @@
+#include "tools/command/causes/other_build.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/bisect.h"
+#include "sim/base/memory.h"
+#include "tools/command/report/field_rows.h"
+
+#define AT(field) FIELD_AT(struct other_build, field)
+
+static const struct field fields[] = {
+    {"node", FIELD_LINE, AT(node), FIELD_REQUIRED},
+    {"runs", FIELD_NUMBER, AT(runs), FIELD_REQUIRED, .merge = FIELD_SUM},
+    {"broken_rules", FIELD_STRINGS, AT(broken_rules), .merge = FIELD_GUESSES},
+    {0},
+};
+
+static const struct field tally_fields[] = {
+    {"signature", FIELD_HASH, FIELD_AT(struct other_tally, signature),
+     FIELD_REQUIRED},
+    {"runs", FIELD_NUMBER, FIELD_AT(struct other_tally, runs), FIELD_REQUIRED},
+    {0},
+};
+
+void other_build_count(struct other_build *other, uint64_t signature,
+                       uint64_t runs)
+{
+    size_t at;
+    SIM_BISECT(at, 0, other->n_tallies,
+               other->tallies[at].signature < signature);
+    if (at == other->n_tallies || other->tallies[at].signature != signature) {
+        const struct other_tally tally = {signature, 0};
+        SIM_INSERT(other->tallies, other->n_tallies, other->capacity, at,
+                   tally);
+    }
+    other->tallies[at].runs += runs;
+}
+
+uint64_t other_build_runs_only_there(const struct other_build *other,
+                                     uint64_t signature)
+{
+    for (size_t i = 0; i < other->n_tallies; i++) {
+        if (other->tallies[i].signature == signature) {
+            return other->tallies[i].runs;
+        }
+    }
+    return 0;
+}
+
+const char *other_build_mismatch(const struct other_build *a,
+                                 const struct other_build *b)
+{
+    bool is_same = a->node == NULL || b->node == NULL
+                       ? a->node == b->node
+                       : strcmp(a->node, b->node) == 0;
+    return is_same ? NULL
+                   : "it had another --against than the other reports; give "
+                     "all shards the same";
+}
+
+void other_build_merge(struct other_build *other,
+                       const struct other_build *more)
+{
+    field_rows_merge(fields, other, more);
+    for (size_t i = 0; i < more->n_tallies; i++) {
+        other_build_count(other, more->tallies[i].signature,
+                          more->tallies[i].runs);
+    }
+}
+
+void other_build_put(struct sim_json_writer *json,
+                     const struct other_build *other)
+{
+    if (other->node == NULL) {
+        return;
+    }
+    sim_json_open_object(json, "against");
+    field_rows_put(json, fields, other, NULL);
+    sim_json_open_list(json, "only_there");
+    for (size_t i = 0; i < other->n_tallies; i++) {
+        field_rows_put_object(json, NULL, tally_fields, &other->tallies[i]);
+    }
+    sim_json_close_list(json);
+    sim_json_close_object(json);
+}
+
+bool other_build_read(struct other_build *other, const cJSON *report)
+{
+    const cJSON *object = json_member(report, "against");
+    JSON_FOR_EACH (item, json_member(object, "only_there")) {
+        struct other_tally tally = {0};
+        if (!field_rows_read(item, tally_fields, &tally)) {
+            return false;
+        }
+        other_build_count(other, tally.signature, tally.runs);
+    }
+    return object == NULL || field_rows_read(object, fields, other);
+}
+
+void other_build_clear(struct other_build *other)
+{
+    free(other->node);
+    free(other->tallies);
+    strvec_free(&other->broken_rules);
+}

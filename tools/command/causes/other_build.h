@@ -1,0 +1,51 @@
+/* What the runs of the other build, that of --against, have shown. Reports hold
+ * it, so that `merge` can decide from the runs of all shards. */
+#ifndef TOOLS_CAUSES_OTHER_BUILD_H
+#define TOOLS_CAUSES_OTHER_BUILD_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "sim/base/json_write.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/cli/strvec.h"
+
+/* The runs in which only the other build fails with this identity_signature().
+ */
+struct other_tally {
+    uint64_t signature, runs;
+};
+
+/* All zero means that there is no other build. */
+struct other_build {
+    char *node;    /* The value of --against. */
+    uint64_t runs; /* How many of the runs it has made for `tallies`. */
+    struct other_tally *tallies; /* Ordered by signature. */
+    size_t n_tallies, capacity;
+    struct strvec broken_rules; /* Sorted. */
+};
+
+void other_build_count(struct other_build *other, uint64_t signature,
+                       uint64_t runs);
+
+uint64_t other_build_runs_only_there(const struct other_build *other,
+                                     uint64_t signature);
+
+/* Returns why two shards' reports do not belong together, or NULL. */
+const char *other_build_mismatch(const struct other_build *a,
+                                 const struct other_build *b);
+
+void other_build_merge(struct other_build *other,
+                       const struct other_build *more);
+
+/* Writes a report's member "against", if there is another build. */
+void other_build_put(struct sim_json_writer *json,
+                     const struct other_build *other);
+
+/* Reads that member, and returns false if it is damaged. */
+bool other_build_read(struct other_build *other, const cJSON *report);
+
+void other_build_clear(struct other_build *other);
+
+#endif

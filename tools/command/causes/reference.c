@@ -1,0 +1,280 @@
+#include "tools/command/causes/reference.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "tools/command/cli/option_types.h"
+#include "tools/command/cli/scratch.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/failure/failed_run.h"
+#include "tools/command/failure/failure.h"
+#include "tools/command/failure/identity.h"
+#include "tools/command/load/node.h"
+#include "tools/command/runner/request.h"
+
+const struct option_row reference_rows[] = {
+    {.name = "against",
+     .value = "RAFT",
+     OPTION_FIELD(struct reference, examiner.against),
+     .hint = HINT_NODE,
+     .help = "Fail only on what is new compared with another build, such as "
+             "that of the parent commit. RAFT is any value of --node. It runs "
+             "only if something has gone wrong."},
+    {0},
+};
+
+static bool would_fail(const struct reference *reference,
+                       const struct failure *id)
+{
+    return !failure_is_allowed(id, reference->allow) &&
+           (reference->rules_fail || test_result_of(id) != TEST_DEVIATES);
+}
+
+static bool wants_examination(const struct examiner *self,
+                              const struct failed_run *failure)
+{
+    return would_fail((const struct reference *)self, &failure->id);
+}
+
+bool reference_open(struct reference *reference, const char *command,
+                    uint32_t n_shards)
+{
+    const char *against = reference->examiner.against;
+    reference->examiner.wants = wants_examination;
+    reference->is_shard = n_shards > 1;
+    if (against != NULL && reference->baseline.path != NULL) {
+        return options_usage_error(command,
+                                   "--against and --baseline both say which "
+                                   "failures are old; give one of them");
+    }
+    if (against != NULL && !node_exists(against)) {
+        return options_refuse(
+            "against", against,
+            "no such Raft; give what --node takes, such as a path with a '/'");
+    }
+    return baseline_load(&reference->baseline, command, n_shards);
+}
+
+bool reference_is_given(const struct reference *reference)
+{
+    return reference->baseline.path != NULL ||
+           reference->examiner.against != NULL;
+}
+
+/* --- the entries' own runs ------------------------------------------------ */
+
+struct recheck {
+    struct plan plan;
+    struct baseline *baseline;
+    size_t *entries; /* For each item, the index of its entry. */
+};
+
+/* If the run is the same in every step, and so is the text of its guilty
+ * statement, then only the functions around that can have changed. */
+static void take_recheck(struct plan *self, const struct plan_batch *batch,
+                         struct driver *driver)
+{
+    (void)driver;
+    const struct recheck *recheck = (struct recheck *)self;
+    struct baseline_entry *entry =
+        &recheck->baseline->entries[recheck->entries[batch->item]];
+    const struct failed_run *run =
+        batch->n_outcomes > 0 ? batch->outcomes->failure : NULL;
+    if (run == NULL || failed_run_fingerprint(run) != entry->run.fingerprint) {
+        return;
+    }
+    char *statement = identity_guilty_statement(run);
+    struct identity identity = identity_of(run);
+    if (identity_has(&identity, IDENTITY_FUNCTION) &&
+        strcmp(statement, entry->run.statement) == 0) {
+        entry->present_identity = identity;
+    }
+    free(statement);
+}
+
+static bool recheck_entries(struct reference *reference,
+                            const struct tracer *tracer)
+{
+    struct baseline *baseline = &reference->baseline;
+    struct plan_item *items =
+        sim_calloc(baseline->n_entries + 1, sizeof *items);
+    struct recheck recheck = {
+        tracer_plan(tracer), baseline,
+        sim_calloc(baseline->n_entries + 1, sizeof(size_t))};
+    bool good = true;
+    for (size_t i = 0; i < baseline->n_entries && good; i++) {
+        const struct stored_run *run = &baseline->entries[i].run;
+        if (run->scenario == NULL || run->statement == NULL) {
+            continue;
+        }
+        struct plan_item *item = &items[recheck.plan.n_items];
+        recheck.entries[recheck.plan.n_items++] = i;
+        *item = tracer_item_of_text(tracer, run->scenario,
+                                    (struct seeds){run->seed, run->seed});
+        item->examiner = &reference->examiner;
+        good = item->path != NULL;
+    }
+
+    recheck.plan.items = items;
+    recheck.plan.take = take_recheck;
+    if (good && recheck.plan.n_items > 0) {
+        good =
+            plan_run(&recheck.plan) != DRIVER_GIVEN_UP ||
+            complain(
+                "%s: the \"run\" of a cause cannot be made; remove that member",
+                baseline->path);
+    }
+    free(recheck.entries);
+    free(items);
+    return good;
+}
+
+bool reference_begin(struct reference *reference, const struct tracer *tracer,
+                     struct findings *findings)
+{
+    if (reference->examiner.against != NULL) {
+        findings->other.node = sim_strdup(reference->examiner.against);
+    }
+    return recheck_entries(reference, tracer);
+}
+
+/* --- the search ----------------------------------------------------------- */
+
+void reference_prepare(const struct reference *reference,
+                       struct plan_item *item)
+{
+    const struct baseline *baseline = &reference->baseline;
+    if (reference_is_given(reference)) {
+        item->examiner = &reference->examiner;
+        item->request.identify = true;
+        item->request.keep_going = true;
+        item->request.by_message =
+            baseline->updates || !baseline_lacks_later_breaches(baseline);
+        item->request.failures = NULL; /* Old ones are not saved. */
+    }
+}
+
+static struct logged_runs *log_seed(struct reference *reference,
+                                    const struct plan_item *item, uint64_t seed)
+{
+    for (size_t i = reference->n_logged; i-- > 0;) {
+        struct plan_item *earlier = &reference->log[i].item;
+        if (strcmp(earlier->path, item->path) != 0 ||
+            earlier->request.double_check != item->request.double_check) {
+            continue;
+        }
+        if (seed > 0 && earlier->request.seeds.range.last == seed - 1) {
+            earlier->request.seeds.range.last = seed;
+            return &reference->log[i];
+        }
+        break;
+    }
+
+    struct logged_runs runs = {.item = *item};
+    runs.item.path = sim_strdup(item->path);
+    runs.item.request.seeds.range = (struct seeds){seed, seed};
+    SIM_PUSH(reference->log, reference->n_logged, reference->log_capacity,
+             runs);
+    return &reference->log[reference->n_logged - 1];
+}
+
+void reference_note_run(struct reference *reference, struct findings *findings,
+                        const struct plan_item *item,
+                        const struct outcome *outcome)
+{
+    if (reference_is_given(reference) && outcome->nodes == 1 &&
+        !outcome_ends_early(outcome)) {
+        findings->single_node_runs++;
+    }
+    if (reference->examiner.against == NULL) {
+        return;
+    }
+
+    struct logged_runs *runs = log_seed(reference, item, outcome->seed);
+    const struct failed_run *run;
+    for (size_t i = 0; (run = outcome_failure_at(outcome, i)) != NULL; i++) {
+        const struct logged_failure failure = {
+            outcome->seed, identity_signature(run), failed_run_ends_early(run)};
+        SIM_PUSH(runs->failures, runs->n_failures, runs->capacity, failure);
+    }
+}
+
+void reference_describe(const struct reference *reference,
+                        struct finding *finding, bool is_attack)
+{
+    const struct failed_run *run = &finding->example.run;
+    if (!reference_is_given(reference) || finding->is_allowed) {
+        return;
+    }
+    for (uint32_t i = 0; i < run->n_rule_violations; i++) {
+        strvec_add(&finding->broken_rules, "%s", run->rule_violations[i].rule);
+    }
+    strvec_sort(&finding->broken_rules);
+
+    finding->may_be_old = would_fail(reference, &finding->id);
+    if (finding->may_be_old) {
+        finding->former_identity =
+            baseline_former_identity(&reference->baseline, &finding->identity);
+    }
+    if (finding->may_be_old &&
+        run->examined.comparison > COMPARISON_IDENTICAL) {
+        finding->other.signature = identity_signature(run);
+        /* An attack is made for one build, and so is no fair test of another.
+         */
+        finding->other.runs_only_here =
+            run->examined.is_only_here && !is_attack;
+    }
+}
+
+/* --- its end -------------------------------------------------------------- */
+
+/* An entry keeps a run to recognise renamed functions by, or because no shipped
+ * scenario repeats it. Returns false after printing an error. */
+static bool store_run(const struct tracer *tracer, struct finding *finding)
+{
+    struct finding_example *example = &finding->example;
+    struct stored_run *stored = &example->stored;
+    if (!finding->may_be_old || stored->scenario != NULL) {
+        return true;
+    }
+    char *statement = identity_guilty_statement(&example->run);
+    if (statement[0] != '\0' &&
+        identity_has(&finding->identity, IDENTITY_FUNCTION)) {
+        stored->statement = sim_strdup(statement);
+    }
+    free(statement);
+    if (stored->statement == NULL && example->file == NULL) {
+        return true;
+    }
+
+    stored->seed = example->run.seed;
+    stored->fingerprint = failed_run_fingerprint(&example->run);
+    stored->scenario =
+        tracer_scenario_of(tracer, example, example->run.continuation);
+    return stored->scenario != NULL;
+}
+
+bool reference_finish(const struct reference *reference,
+                      const struct tracer *tracer, struct findings *findings,
+                      const struct topic_list *topics)
+{
+    if (reference->examiner.against != NULL) {
+        return reference__search_other(reference, tracer, findings, topics);
+    }
+    bool good = true;
+    for (size_t i = 0; i < findings->count && good; i++) {
+        good = store_run(tracer, &findings->items[i]);
+    }
+    return good;
+}
+
+void reference_clear(struct reference *reference)
+{
+    for (size_t i = 0; i < reference->n_logged; i++) {
+        free((char *)reference->log[i].item.path);
+        free(reference->log[i].failures);
+    }
+    free(reference->log);
+    baseline_clear(&reference->baseline);
+}

@@ -1,0 +1,373 @@
+#include "tools/command/jobs/examination.h"
+
+#include <assert.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "tools/command/diagnosis/diagnosis.h"
+#include "tools/command/failure/failure.h"
+#include "tools/command/failure/identity.h"
+#include "tools/command/program/notes.h"
+#include "tools/command/program/program.h"
+#include "tools/command/runner/request.h"
+#include "tools/command/runner/runner.h"
+
+struct examination {
+    struct job job; /* The further run that is under way. */
+    struct outcome answer;
+    void (*take_answer)(struct examination *self);
+
+    const struct examiner *examiner;
+    struct driver *driver;
+    struct job *origin;
+    struct outcome *outcome;
+    void (*on_end)(struct job *origin);
+
+    struct outcome other; /* The same run on the other build. */
+    size_t n_begun; /* How many of the run's failures have had their turn. */
+    struct failed_run *failure;     /* The last of those. */
+    char own_prefix[RUN_HASH_SIZE]; /* The hash before its guilty step. */
+};
+
+static void examine_next(struct examination *self);
+
+/* --- further runs --------------------------------------------------------- */
+
+static void finish(struct examination *self)
+{
+    self->on_end(self->origin);
+    outcome_clear(&self->answer);
+    outcome_clear(&self->other);
+    free(self);
+}
+
+static bool keep_answer(struct job *job, struct outcome *outcome)
+{
+    ((struct examination *)job)->answer = *outcome;
+    return true;
+}
+
+static void end_run(struct job *job)
+{
+    struct examination *self = (struct examination *)job;
+    if (job->n_done > 0) {
+        self->take_answer(self);
+    } else {
+        finish(self);
+    }
+}
+
+static void start_run(struct examination *self, struct run_request request,
+                      void (*take_answer)(struct examination *self))
+{
+    const struct job *origin = self->origin;
+    outcome_clear(&self->answer);
+    self->take_answer = take_answer;
+    self->job = (struct job){.request = request,
+                             .executable = origin->executable,
+                             .files = origin->files,
+                             .n_files = 1,
+                             .is_scratch = origin->is_scratch,
+                             .limits = origin->limits,
+                             .examines = true,
+                             .refusal = origin->refusal,
+                             .take = keep_answer,
+                             .end = end_run};
+    if (request.diagnose) {
+        self->job.limits.cpu_us += DIAGNOSIS_LIMIT_US;
+        self->job.limits.silence_us += DIAGNOSIS_LIMIT_US;
+        self->job.limits.step_us += DIAGNOSIS_LIMIT_US;
+    }
+
+    if (driver_takes(self->driver, &self->job) && !runner_is_interrupted()) {
+        driver_add(self->driver, &self->job);
+    } else {
+        finish(self);
+    }
+}
+
+static struct run_request whole_run(const struct examination *self)
+{
+    struct run_request request = self->origin->request;
+    request.seeds.range =
+        (struct seeds){self->outcome->seed, self->outcome->seed};
+    request.failures = NULL;
+    request.lines = false;
+    return request;
+}
+
+static struct run_request run_to_failure(const struct examination *self)
+{
+    struct run_request request = whole_run(self);
+    request.continuation = self->failure->continuation;
+    request.keep_going = false;
+    request.identify = false;
+    request.double_check = 0;
+    return request;
+}
+
+/* --- the steps before the guilty one -------------------------------------- */
+
+static void end_failure(struct examination *self)
+{
+    self->failure->examined.is_done = true;
+    examine_next(self);
+}
+
+static bool has_reached_limit(const struct examination *self)
+{
+    return outcome_type(&self->answer) == FAILURE_STEP_LIMIT &&
+           self->answer.steps == self->job.request.max_steps.value;
+}
+
+static void take_other_prefix(struct examination *self)
+{
+    if (has_reached_limit(self) &&
+        strcmp(self->answer.hash, self->own_prefix) == 0) {
+        self->failure->examined.comparison = COMPARISON_CAUSED;
+    }
+    end_failure(self);
+}
+
+static void take_own_prefix(struct examination *self)
+{
+    if (!has_reached_limit(self)) {
+        end_failure(self);
+        return;
+    }
+    struct run_request request = self->job.request;
+    request.node = self->examiner->against;
+    memcpy(self->own_prefix, self->answer.hash, RUN_HASH_SIZE);
+    start_run(self, request, take_other_prefix);
+}
+
+/* Returns where the run first broke the rule, or NULL. */
+static const struct rule_violation *breach_of(const struct failed_run *run,
+                                              const char *rule)
+{
+    for (uint32_t i = 0; rule != NULL && i < run->n_rule_violations; i++) {
+        if (strcmp(run->rule_violations[i].rule, rule) == 0) {
+            return &run->rule_violations[i];
+        }
+    }
+    return NULL;
+}
+
+static bool has_breach(const struct outcome *outcome,
+                       const struct rule_violation *breach)
+{
+    const struct failed_run *run;
+    for (size_t i = 0; (run = outcome_failure_at(outcome, i)) != NULL; i++) {
+        const struct rule_violation *same = breach_of(run, breach->rule);
+        if (same != NULL && same->node == breach->node &&
+            same->time_us == breach->time_us) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool goes_wrong_in(const struct outcome *outcome, uint64_t step)
+{
+    const struct failed_run *run;
+    bool does = false;
+    for (size_t i = 0; (run = outcome_failure_at(outcome, i)) != NULL; i++) {
+        struct diagnosis diagnosis = failed_run_diagnosis(run);
+        does = does || run->steps == step || diagnosis.step == step;
+        diagnosis_clear(&diagnosis);
+    }
+    return does;
+}
+
+/* Returns the step in which a node has failed a check or died. It is 0 if no
+ * single step has, or if equal steps prove nothing: whether a bad pointer
+ * crashes also depends on the addresses of a build. */
+static uint64_t failing_step(const struct failed_run *run,
+                             const struct diagnosis *diagnosis)
+{
+    if (run->id.type == FAILURE_DIED) {
+        bool is_bad_pointer =
+            run->id.death == DEATH_SIGNAL &&
+            (run->exit_code == SIGSEGV || run->exit_code == SIGBUS);
+        return is_bad_pointer ? 0 : diagnosis->step;
+    }
+    bool is_of_step =
+        run->id.type == FAILURE_CONTRACT ||
+        (run->id.type == FAILURE_VIOLATION && !failure_is_stall(&run->id));
+    return is_of_step ? run->steps : 0;
+}
+
+/* If both builds get the same inputs and give the same outputs up to a step,
+ * and only this one goes wrong in it, then no chance is involved. */
+static void compare_prefixes(struct examination *self)
+{
+    struct failed_run *failure = self->failure;
+    if (self->examiner->against == NULL) {
+        end_failure(self);
+        return;
+    }
+    assert(failure->examined.comparison == COMPARISON_DIFFERENT);
+
+    /* The step that broke a rule comes earlier than its harm, but it serves
+     * only if the other run is known to have kept the rule there. */
+    struct diagnosis diagnosis = failed_run_diagnosis(failure);
+    const struct rule_violation *breach = breach_of(failure, diagnosis.rule);
+    bool is_blamed =
+        breach != NULL &&
+        (diagnosis.led_there || strcmp(failure->id.rule, breach->rule) == 0);
+    uint64_t step = failing_step(failure, &diagnosis);
+    failure->examined.is_breach_shared =
+        is_blamed && has_breach(&self->other, breach);
+    if (is_blamed && !failure->examined.is_breach_shared &&
+        (self->other.failure == NULL ||
+         self->other.failure->n_rule_violations > 0)) {
+        step = diagnosis.step;
+    }
+    diagnosis_clear(&diagnosis);
+
+    if (step <= 1 || goes_wrong_in(&self->other, step)) {
+        end_failure(self);
+        return;
+    }
+    struct run_request request = run_to_failure(self);
+    request.max_steps =
+        (struct option_number){.given = true, .value = step - 1};
+    request.allow = (struct strvec){0};
+    start_run(self, request, take_own_prefix);
+}
+
+/* --- the guilty statement ------------------------------------------------- */
+
+bool examination_has_source(const struct run_request *request)
+{
+    return program_traces_changes(request->type) ||
+           diagnosis_traces_adapter(request->node, request->type);
+}
+
+static void take_trace(struct examination *self)
+{
+    const struct failed_run *again = self->answer.failure;
+    if (again != NULL && failure_equal(&again->id, &self->failure->id)) {
+        failed_run_set(&self->failure->diagnosis, sim_strdup(again->diagnosis));
+    }
+    compare_prefixes(self);
+}
+
+static void trace(struct examination *self)
+{
+    const struct failed_run *failure = self->failure;
+    struct run_request request = run_to_failure(self);
+    bool lacks_guilty_step = failure->id.rule[0] != '\0';
+    request.diagnose =
+        (lacks_guilty_step || examination_has_source(&request)) &&
+        identity_needs_trace(failure, program_is_type(request.type)) &&
+        (request.rules || failure->steps <= RUNNER_MAX_RECORDED_STEPS);
+    if (request.diagnose) {
+        start_run(self, request, take_trace);
+    } else {
+        compare_prefixes(self);
+    }
+}
+
+/* --- the same run on the other build -------------------------------------- */
+
+static struct examined compare(const struct failed_run *failure,
+                               const struct outcome *other)
+{
+    struct examined result = {.comparison = COMPARISON_DIFFERENT,
+                              .is_only_here = !outcome_ends_early(other)};
+    uint64_t fingerprint = failed_run_fingerprint(failure);
+    const struct failed_run *run;
+    for (size_t i = 0; (run = outcome_failure_at(other, i)) != NULL; i++) {
+        if (fingerprint != 0 && failed_run_fingerprint(run) == fingerprint) {
+            return (struct examined){.is_done = true,
+                                     .comparison = COMPARISON_IDENTICAL};
+        }
+        if (identity_signature(run) == identity_signature(failure)) {
+            result.is_only_here = false;
+        }
+    }
+    return result;
+}
+
+static void examine_next(struct examination *self)
+{
+    const struct examiner *examiner = self->examiner;
+    while ((self->failure =
+                outcome_failure_at(self->outcome, self->n_begun++)) != NULL) {
+        if (!examiner->wants(examiner, self->failure)) {
+            continue;
+        }
+        if (examiner->against != NULL) {
+            self->failure->examined = compare(self->failure, &self->other);
+        }
+        if (!self->failure->examined.is_done) {
+            trace(self);
+            return;
+        }
+    }
+    finish(self);
+}
+
+bool examination_check_load(struct driver *driver,
+                            const struct outcome *outcome)
+{
+    const struct failed_run *run = outcome->failure;
+    if (run != NULL && run->id.death == DEATH_EXIT &&
+        run->exit_code == EXIT_BROKEN && run->id.site[0] == '\0') {
+        driver_give_up(driver, "--against", run->problem);
+        return false;
+    }
+    return true;
+}
+
+static void take_other_run(struct examination *self)
+{
+    self->other = self->answer;
+    self->answer = (struct outcome){.failure = NULL};
+    if (examination_check_load(self->driver, &self->other)) {
+        examine_next(self);
+    } else {
+        finish(self);
+    }
+}
+
+static bool wants_any(const struct examiner *examiner,
+                      const struct outcome *outcome)
+{
+    const struct failed_run *run;
+    for (size_t i = 0; (run = outcome_failure_at(outcome, i)) != NULL; i++) {
+        if (examiner->wants(examiner, run)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void examination_begin(const struct examiner *examiner, struct driver *driver,
+                       struct job *job, struct outcome *outcome,
+                       void (*on_end)(struct job *job))
+{
+    assert(job->n_files == 1);
+    assert(!job->request.guided);
+    if (!wants_any(examiner, outcome)) {
+        on_end(job);
+        return;
+    }
+
+    struct examination *self = sim_calloc(1, sizeof *self);
+    *self = (struct examination){.examiner = examiner,
+                                 .driver = driver,
+                                 .origin = job,
+                                 .outcome = outcome,
+                                 .on_end = on_end};
+    if (examiner->against == NULL) {
+        examine_next(self);
+        return;
+    }
+    struct run_request request = whole_run(self);
+    request.node = examiner->against;
+    start_run(self, request, take_other_run);
+}

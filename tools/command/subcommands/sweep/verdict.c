@@ -1,0 +1,82 @@
+/* The decision on a sweep, and its last line. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "sim/base/numbers.h"
+#include "sim/base/text.h"
+#include "tools/command/causes/decision.h"
+#include "tools/command/causes/known.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/failure/failure.h"
+#include "tools/command/report/implementation.h"
+#include "tools/command/subcommands/sweep/report.h"
+
+/* Returns the highest exit code of the corpus and of the listed failures. */
+static enum exit_code code_of_listed(const struct sweep_report *report,
+                                     bool strict)
+{
+    enum exit_code highest = sweep_corpus_code(&report->corpus);
+    for (uint32_t i = 0; i < report->n_scenarios; i++) {
+        const struct sweep_scenario *scenario = &report->scenarios[i];
+        for (size_t k = 0; k < scenario->n_failures; k++) {
+            enum exit_code code =
+                failure_exit_code(scenario->failures[k].id.type);
+            highest = code > highest ? code : highest;
+        }
+        if (highest == EXIT_AS_EXPECTED && strict &&
+            sweep_scenario_is_idle(report, scenario)) {
+            highest = EXIT_UNEXPECTED;
+        }
+    }
+    return highest;
+}
+
+void sweep_decide(struct sweep_report *report, const struct baseline *baseline,
+                  bool strict, bool is_incomplete)
+{
+    const struct criteria criteria = {.baseline = baseline,
+                                      .is_sweep = true,
+                                      .error_code = report->error_code,
+                                      .is_shard = report->shards.count > 1,
+                                      .is_incomplete = is_incomplete,
+                                      .other_code =
+                                          code_of_listed(report, strict)};
+    struct topic_list topics = sweep_topic_list(report);
+    report->decision = decision_make(&report->findings, &topics, &criteria);
+    findings_sort(&report->findings);
+    free(topics.items);
+}
+
+void sweep_print_verdict(const struct sweep_report *report, FILE *out)
+{
+    const struct decision *decision = &report->decision;
+    const struct test_label label =
+        decision_label(decision, report->shards.count > 1);
+    uint64_t runs = sweep_report_runs(report);
+    uint64_t failed =
+        sim_max(sweep_report_failed(report), decision->failed_runs);
+    if (decision->result == DECISION_UNDECIDED &&
+        decision_doubt(decision) != NULL) {
+        terminal_wrap(out, decision_doubt(decision), 0, terminal_width(out));
+    }
+
+    terminal_print(out, label.style, label.word);
+    if (decision->result != DECISION_FAILED) {
+        fprintf(out, ": %s", sim_count(runs, "run").text);
+    } else if (failed > 0) {
+        fprintf(out, ": %" PRIu64 " of %s", sim_min(failed, runs),
+                sim_count(runs, "run").text);
+    } else if (sweep_corpus_code(&report->corpus) != EXIT_AS_EXPECTED) {
+        fputs(": a failure of the corpus is not fixed", out);
+    } else {
+        fputs(": a part of a scenario tested nothing, or not what it seems to "
+              "(--strict)",
+              out);
+    }
+
+    const struct sim_phrase share =
+        known_share(&report->findings, decision->known_runs, runs);
+    fprintf(out, "%s%s", share.text[0] != '\0' ? "; " : "", share.text);
+    implementation_end_line(report->node, &report->substituted, out);
+}
