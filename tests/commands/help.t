@@ -68,10 +68,10 @@ my_raft.py is the Raft that knows nothing of raftsim, so --node never names it.
 
 ## Each command for CI names the user's Raft
 
-  $ sed -n 's/^\($ \| *- \(run: \)\?\)\?\(raftsim \(test\|run\|sweep\) \)/\3/p' \
-  >   ../tools/manual/ci.md ../tools/ci/*.yml | sed 's/ --start-from git//' >commands
+  $ sed -n 's/^\($ \| *\(- \)\?\)\?\(raftsim \(test\|run\|sweep\) \)/\3/p' \
+  >   ../tools/manual/ci.md ../tools/ci/*.yml | sed 's/ --against \.[^ ]*//; s/ \\$//' >commands
   $ [ $(wc -l <commands) -ge 6 ]
-  $ while read -r line; do RAFT_NODE=./mine.so refused eval "$line" </dev/null; done <commands | uniq
+  $ while read -r line; do RAFT_NODE=./mine.so RAFT_RUNS=1 refused eval "$line" </dev/null; done <commands | uniq
   raftsim: --node ./mine.so: No such file or directory
 
 ## It shows each page of the manual as text

@@ -198,8 +198,7 @@ try_readme() {
 job() {
     service=$1
     fresh "$service-$#"
-    "$(python_with yaml)" tests/machine/jobs.py "$@" >"$given/job.sh"
-    sed -i 's/--start-from git/--runs 120 &/' "$given/job.sh"
+    "$(python_with yaml)" tests/machine/jobs.py "$@" RAFT_RUNS=120 >"$given/job.sh"
     runner=root
     if [ "$service" = github ]; then
         runner=user
@@ -211,7 +210,7 @@ job() {
     # shellcheck disable=SC2016  # for the inner shell
     inside $runner 'cp -R /given/project . && cd project
         export RAFTSIM_URL=file:///given/raftsim.git RAFTSIM_REVISION=$1 \
-            RAFTSIM_ACTION=/opt/action JOB_CACHE=/given/cache-$2
+            RAFTSIM_ACTION=/opt/action JOB_CACHE=/given/cache-$2 JOB_BEFORE=HEAD
         sh /given/job.sh
         sh /given/use.sh' "$(git -C "$repository" rev-parse HEAD)" \
         "$codename-$service" >"$scratch/job" 2>&1 ||

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Prints a job of tools/ci as a shell script, as its service would run it.
 
-    jobs.py github|gitlab [VARIABLE=VALUE]...
+    jobs.py [--no-install] github|gitlab [VARIABLE=VALUE]...
 
 Every step is taken, from the first line on; one that is not known here is an error.
 The variables replace those of the job, as a user would. The script runs in the
@@ -11,6 +11,11 @@ project's checkout, and needs:
     RAFTSIM_REVISION  for REVISION
     RAFTSIM_ACTION    on GitHub, a folder with raftsim's files, as the runner has it
     JOB_CACHE         a folder that outlives the job, as the service's cache does
+    JOB_BEFORE        optional: the branch's commit before the push
+    JOB_TARGET        optional: the base of the pull or merge request
+
+--no-install leaves out the steps that install or cache, which need the first four. The
+job then uses the raftsim on the PATH, and the other files of this tree.
 """
 
 import re
@@ -22,6 +27,8 @@ import yaml
 
 # The folder of the sample CI jobs that users copy into their projects.
 CI = Path(__file__).resolve().parents[2] / "tools/ci"
+# For a new branch, both services name a commit of zeros.
+BEFORE = "${JOB_BEFORE:-" + "0" * 40 + "}"
 
 
 def load(name):
@@ -58,6 +65,10 @@ def expand(text):
     """Returns the text with GitHub's ${{ ... }} expressions translated for the shell."""
     text = text.replace("${{ runner.temp }}", "$RUNNER_TEMP")
     text = text.replace("${{ github.sha }}", "commit")
+    text = text.replace(
+        "${{ github.event.pull_request.base.sha || github.event.before }}",
+        "${JOB_TARGET:-" + BEFORE + "}",
+    )
     text = re.sub(
         r"\$\{\{ steps\.(\w+)\.outputs\.(\w+) \}\}",
         r'$(sed -n s/^\2=//p "$RUNNER_TEMP/output-\1")',
@@ -76,7 +87,9 @@ def github_steps(steps, last):
         if "run" in step:
             output = f'"$RUNNER_TEMP/output-{step.get("id", "none")}"'
             script = shlex.quote(expand(step["run"]))
-            yield f"GITHUB_OUTPUT={output} {step.get('shell', 'bash')} -ec {script}"
+            words = [f'{k}="{expand(v)}"' for k, v in step.get("env", {}).items()]
+            words += [f"GITHUB_OUTPUT={output}", step.get("shell", "bash"), "-ec", script]
+            yield " ".join(words)
         elif action == "OWNER/raftsim/tools/ci":
             yield 'export GITHUB_ACTION_PATH="$RAFTSIM_ACTION/tools/ci"'
             yield from github_steps(load("action.yml")["runs"]["steps"], last)
@@ -90,37 +103,51 @@ def github_steps(steps, last):
             sys.exit(f"a step that is not known here: {step}")
 
 
-def github(changes):
+def github(changes, installs):
     """Yields the shell lines of the GitHub job; `changes` overrides its variables."""
     workflow = load("github.yml")
+    steps = workflow["jobs"]["raftsim"]["steps"]
+    if not installs:
+        steps = [step for step in steps if not re.search("OWNER|cache", str(step))]
     last = []
     yield 'export CI=true GITHUB_ACTIONS=true RUNNER_TEMP="$(mktemp -d)"'
     yield from exports(workflow["env"], changes)
-    yield from github_steps(workflow["jobs"]["raftsim"]["steps"], last)
+    yield from github_steps(steps, last)
     yield from last
 
 
-def gitlab(changes):
+def gitlab(changes, installs):
     """Yields the shell lines of the GitLab job; `changes` overrides its variables."""
     job = load("gitlab.yml")["raftsim"]
     (path,) = job["cache"]["paths"]
     restore, save = cached(job["cache"]["key"], path)
     yield 'export CI=true CI_PROJECT_DIR="$PWD"'
+    yield f'export CI_COMMIT_BEFORE_SHA="{BEFORE}"'
+    yield 'export CI_MERGE_REQUEST_DIFF_BASE_SHA="${JOB_TARGET-}"'
     yield from exports(job["variables"], changes)
-    yield restore
-    for line in job["before_script"] + job["script"]:
-        line = re.sub(r"\S*/OWNER/raftsim", '"$RAFTSIM_URL"', line)
-        yield re.sub(r"\bREVISION\b", '"$RAFTSIM_REVISION"', line)
+    if installs:
+        yield restore
+        for line in job["before_script"]:
+            line = re.sub(r"\S*/OWNER/raftsim", '"$RAFTSIM_URL"', line)
+            yield re.sub(r"\bREVISION\b", '"$RAFTSIM_REVISION"', line)
+    yield from job["script"]
     yield from artifacts(job["artifacts"]["paths"])
-    yield save
+    if installs:
+        yield save
 
 
 def main():
     services = {"github": github, "gitlab": gitlab}
-    if len(sys.argv) < 2 or sys.argv[1] not in services:
+    installs = "--no-install" not in sys.argv
+    words = [word for word in sys.argv[1:] if word != "--no-install"]
+    if not words or words[0] not in services:
         sys.exit(__doc__)
-    changes = dict(word.split("=", 1) for word in sys.argv[2:])
-    print("\n".join(["set -eux", *services[sys.argv[1]](changes)]))
+    changes = dict(word.split("=", 1) for word in words[1:])
+    script = "\n".join(["set -eux", *services[words[0]](changes, installs)])
+    if not installs:
+        print(f"export RAFTSIM_TREE={shlex.quote(str(CI.parents[1]))}")
+        script = re.sub("/usr/(share|include)/raftsim", '"$RAFTSIM_TREE"', script)
+    print(script)
 
 
 if __name__ == "__main__":

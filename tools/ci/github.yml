@@ -1,20 +1,24 @@
 # Tests a project's own Raft on GitHub. Copy this file to .github/workflows/raftsim.yml,
-# replace OWNER and REVISION (a commit of raftsim), and set the two variables.
+# replace OWNER and REVISION (a commit of raftsim), and set the three variables.
 name: raftsim
 on: [push, pull_request]
 permissions:
   contents: read
 env:
-  # The command that builds your Raft; "true" if there is nothing to build.
+  # The command that builds your Raft; "true" if there is nothing to build. It also
+  # builds an earlier commit in another folder, so it must not install your Raft.
   RAFT_BUILD: cc -g -shared -fPIC -I/usr/include/raftsim adapter.c raft.c -o mine.so
-  # Anything that --node takes: an adapter, a folder of Go code, or my_node.py.
+  # The value of --node: the relative path of an adapter, a Go folder or my_node.py.
   RAFT_NODE: ./mine.so
+  # 1000 runs suit an adapter in C. Go and Python are slower: begin with "required".
+  RAFT_RUNS: "1000"
 jobs:
   raftsim:
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v5.0.0
         with:
+          fetch-depth: 0
           persist-credentials: false
       - uses: OWNER/raftsim/tools/ci@REVISION
       # These two steps keep what Go has compiled. Other languages do not need them.
@@ -24,9 +28,15 @@ jobs:
           path: ~/.cache/go-build
           key: raftsim-go-${{ github.sha }}
           restore-keys: raftsim-go-
-      - run: sh -ec "$RAFT_BUILD"
-      - run: raftsim test --node "$RAFT_NODE"
-          --start-from git --json test.json --junit junit.xml --html raftsim-report
+      # Only a failure that the target branch or the previous push lacks fails the job.
+      - name: Build and test
+        env:
+          BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
+        run: |
+          old=$(/usr/share/raftsim/tools/ci/build-base "$BASE" "$RAFT_BUILD" "$RAFT_NODE")
+          sh -ec "$RAFT_BUILD"
+          raftsim test --node "$RAFT_NODE" ${old:+--against "$old"} --runs "$RAFT_RUNS" \
+            --start-from git --json test.json --junit junit.xml --html raftsim-report
       - uses: actions/upload-artifact@v6.0.0
         if: always()
         with:

@@ -58,7 +58,8 @@ install_subdir('../../scenarios',
 fs = import('fs')
 guides = run_command(find_program('guides.py'), meson.project_source_root(),
   check: true)
-guide_programs = ['tools/nodes/build-adapter', 'tools/nodes/etcd/build-library']
+guide_programs = ['tools/ci/build-base', 'tools/nodes/build-adapter',
+  'tools/nodes/etcd/build-library']
 foreach file : guides.stdout().strip().split('\n')
   if not file.startswith('scenarios/')
     install_data('../..' / file,

@@ -1,0 +1,82 @@
+The jobs of tools/ci, on small repositories. tests/machine/bare.sh also runs the steps that install raftsim.
+
+  $ slow; command -v git >/dev/null || exit 80
+  $ top=$(cd ../tools && cd -P .. && pwd)
+  $ python=$(cd "$top" && . tools/setup.sh && python_with yaml) || exit 80
+  $ mkdir 'temporary files' && export TMPDIR="$PWD/temporary files"
+  $ export GIT_CONFIG_GLOBAL=/dev/null GIT_{AUTHOR,COMMITTER}_{NAME=test,EMAIL=test@localhost,DATE='@1000000000 +0000'}
+  $ unset $(git rev-parse --local-env-vars)
+  $ git init -q project && cd project || exit 1
+  $ commit() { git add --all && git commit -q --allow-empty -m "$1" && git tag "$1"; }
+  $ job() {
+  >     git clean -qfd && "$python" "$top/tests/machine/jobs.py" --no-install "$@" RAFT_RUNS=required >../job.sh
+  >     sh ../job.sh >../log 2>&1; echo "exit code $?"
+  >     sed -n '/Testing without/p' ../log; git clean -qfd
+  > }
+  $ base() { "$top/tools/ci/build-base" "$@" 2>&1 | tail -n 1 | sed "s|.*count too: ||; s|.*/base|BASE|; s|$PWD|PROJECT|"; }
+  $ add_raft() {
+  >     cp "$top"/tools/nodes/example/my_* . && mv my_node.c adapter.c && mv my_raft.c raft.c
+  > }
+  $ add_defect() { sed -i 's/if (is_majority(raft, votes))/if (2 * votes >= raft->config.n_servers)/' raft.c; }
+
+## A job fails only for a defect that the push or the request adds (all)
+
+  $ add_raft && commit correct
+  $ add_defect && commit defect
+  $ sed -i '1i /* A comment. */' raft.c && commit comment
+  $ for service in github gitlab; do JOB_BEFORE=defect job $service; done
+  exit code 0
+  exit code 0
+  $ for service in github gitlab; do JOB_BEFORE=defect JOB_TARGET=correct job $service; done
+  exit code 1
+  exit code 1
+
+## Without an earlier node, a job says so, and every failure counts (all)
+
+  $ commit empty
+  $ add_raft && commit correct
+  $ job github
+  exit code 0
+  ::warning::Testing without --against, so old failures count too: there is no earlier commit to compare with
+  $ JOB_BEFORE=empty job gitlab
+  exit code 0
+  Testing without --against, so old failures count too: the commit empty does not build
+  $ add_defect && commit defect
+  $ job gitlab
+  exit code 1
+  Testing without --against, so old failures count too: there is no earlier commit to compare with
+
+## The earlier node in Python has its own code, or is not used (all)
+
+  $ commit empty
+  $ cp "$top/tests/python/threaded.py" my_node.py && commit incomplete
+  $ cp "$top/tests/python/threaded_raft.py" . && commit complete
+  $ base complete true my_node.py
+  BASE/my_node.py
+  $ base empty true my_node.py
+  the commit empty has no file my_node.py
+  $ PYTHONPATH=$PWD base incomplete true my_node.py
+  my_node.py of the commit incomplete does not start
+  $ base 1234567 true my_node.py
+  this clone does not have the commit 1234567
+  $ base complete true "$PWD/my_node.py"
+  PROJECT/my_node.py is not a relative path
+  $ base complete true 'python3 my_node.py'
+  the commit complete has no file python3 my_node.py
+  $ base complete true server.json
+  server.json is not an adapter, a Python file or a folder
+  $ base complete "make -C $PWD" my_node.py
+  the build names PROJECT; use relative paths
+  $ ln -s "$PWD/my_node.py" link.py && commit link
+  $ base link true link.py
+  link.py is outside the repository
+
+## The earlier node in Go is used if it compiles (all)
+
+  $ command -v go >/dev/null || exit 80
+  $ cp -R "$top/tests/nodes/lab/." . && commit correct
+  $ echo 'var _ = absent' >>raft/replication.go && commit broken
+  $ base correct true ./raft
+  BASE/raft
+  $ base broken true ./raft
+  ./raft of the commit broken does not start
