@@ -51,7 +51,6 @@ process, so it leaves the counters of its runs for gcov.
 
   $ build gcc; scenario '"nodes": 3' >s.json
   $ mine sweep s.json --seeds 1..4 -j 2 -q
-  4 of 4 runs as expected (--node ./mine.so)
   PASSED: 4 runs (--node ./mine.so)
   $ gcov -bt *tick_node.gcda 2>&1 | pick -o 'function create called [0-9]+'
   function create called 12

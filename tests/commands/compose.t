@@ -11,7 +11,7 @@ A file with "compose" is another scenario for each seed.
 ## The library survives the composed faults, and keeps the rules (all)
 
   $ raftsim sweep test/composed --seeds 1..2000 --rules -q
-  2000 of 2000 runs as expected (raftsim's built-in library)
+  PASSED: 2000 runs (raftsim's built-in library)
 
 ## A death is saved with the scenario of its own seed, and not that of the first
 
@@ -86,13 +86,13 @@ A file with "compose" is another scenario for each seed.
 
 ## A long test reaches every pair of faults (long)
 
-  $ slow; raftsim test --node ../build/tests/tick.so --runs 800 2>/dev/null | pick -o '^The search[^.]*.'
+  $ slow; raftsim test --node ../build/tests/tick.so --runs 800 -v 2>/dev/null | pick -o '^The search[^.]*.'
   The search reached all 121 pairs of fault kinds.
 
 ## A pass says how many pairs of faults it has reached (all)
 
   $ tick='--node ../build/tests/tick.so'
-  $ raftsim test $tick --runs required 2>/dev/null | unwrap | pick -o 'The search.*conditions.'
+  $ raftsim test $tick --runs required -v 2>/dev/null | unwrap | pick -o 'The search.*conditions.'
   The search reached 20 of 121 pairs of fault kinds; --runs 279 tries them all. It met 113 of 461 pairs of conditions.
 
 A composed run counts even if no fault could stay at its end.
@@ -138,4 +138,4 @@ That prelude is over after a second. These are its first seeds in which a client
 ## Composed faults of clocks do not accuse a Raft with leases (all)
 
   $ raftsim sweep test/composed --portable --seeds 1..1000 -q --set raft.lease_reads=true --set raft.check_quorum=true
-  1000 of 1000 runs as expected (raftsim's built-in library)
+  PASSED: 1000 runs (raftsim's built-in library)

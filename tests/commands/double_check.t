@@ -70,7 +70,7 @@ A saved failure of it is replayed twice as well.
 ## It is a part of a sweep (all)
 
   $ sixty() { sweep good.json --seeds 1..60 "$@"; }
-  $ sixty --double-check 20 | pick -A 1 'runs as expected'
+  $ sixty --double-check 20 | pick 'made twice|^PASSED'
   60 of 60 runs as expected (raftsim's built-in library)
   3 of them run twice and compared step by step
   $ wrong() { sixty --command ../build/tests/raftsim-unrepeatable --double-check 20 "$@"; }

@@ -39,8 +39,8 @@ So are reports and saved failures.
   $ sweep some.json --seeds 1..40 --json r.json >/dev/null
   [1]
   $ { printf '\377\376'; sed 's/./&\x00/g;s/$/\n\x00/' r.json | head -c -1; } >s.json
-  $ raftsim merge s.json | pick 'runs as expected'
-  37 of 40 runs as expected (raftsim's built-in library)
+  $ raftsim merge s.json | pick ^FAILED
+  FAILED: 3 of 40 runs (raftsim's built-in library)
   [1]
   $ { printf "$mark8"; cat raftsim-failures/some-14.json; } >x.json
   $ raftsim replay x.json | pick STILL
@@ -72,8 +72,8 @@ So are reports and saved failures.
 ## Files are written although the pipe of the output has closed
 
   $ sweep some.json --seeds 1..99 --json r.json | head -c 0 || true
-  $ raftsim merge r.json | pick 'runs as expected'
-  91 of 99 runs as expected (raftsim's built-in library)
+  $ raftsim merge r.json | pick ^FAILED
+  FAILED: 8 of 99 runs (raftsim's built-in library)
   [1]
   $ raftsim compare --node builtin good.json --seeds 1..3 -o t 2>/dev/null | head -c 0; head -n 1 t
   # Comparison

@@ -30,7 +30,7 @@ no vote but its own. The names have characters that a shell, XML and Markdown wo
   $ export GITHUB_STEP_SUMMARY=summary.md
   $ raftsim sweep calm.json --seeds 1..2 -j 1 --node "$good" --json a.json --junit a.xml 2>/dev/null | tail -n 1
   2 of 2 runs as expected (--node 'python3 good.py', with a substituted library: a.org/<b> 1.1 instead of v1.7)
-  $ pick 'runs as expected' <summary.md
+  $ pick ^PASSED <summary.md
   2 of 2 runs as expected (--node 'python3 good.py', with a substituted library: a.org/<b> 1.1 instead of v1.7)
   $ pick '<property ' <a.xml
   <property name="implementation" value="--node 'python3 good.py', with a substituted library: a.org/&lt;b&gt; 1.1 instead of v1.7"/>
@@ -113,12 +113,10 @@ A user who gives another node has chosen it.
   raftsim: warning: without --node, this report is about the built-in library and not your Raft; give --node YOUR_RAFT, or --node builtin
   Note: shrunk.json was shrunk with --node 'touch ran', but this is a run of raftsim's built-in library.
   To use the implementation that failed: raftsim run shrunk.json --node 'touch ran'
-  2 of 2 runs as expected (raftsim's built-in library)
   PASSED: 2 runs (raftsim's built-in library)
-  $ raftsim merge a.json | tail -n 4
+  $ raftsim merge a.json | tail -n 3
   Note: shrunk.json was shrunk with --node 'touch ran', but this is a run of raftsim's built-in library.
   To use the implementation that failed: raftsim run shrunk.json --node 'touch ran'
-  2 of 2 runs as expected (raftsim's built-in library)
   PASSED: 2 runs (raftsim's built-in library)
   $ raftsim explain shrunk.json --seed 5 | tail -n 3
   Nothing to explain: the run is as expected. (raftsim's built-in library)

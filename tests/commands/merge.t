@@ -91,10 +91,10 @@ A sweep by time is whole when each shard is there.
   raftsim: some.json, seed 14: the same run ended in two ways, so it is not reproducible:
   [3]
   $ sed 's/"failures":.*"batches"/"failures":[],"batches"/' a >b
-  $ merge a b | pick 'as expected'
+  $ merge a b | pick 'as expected|^[A-Z]+ED:'
   b: as expected
   [3]
-  $ merge b a | pick 'as expected'
+  $ merge b a | pick 'as expected|^[A-Z]+ED:'
   another report: as expected
   [3]
 

@@ -95,8 +95,8 @@ and in workers.
   $ run add-server --seed 4 --json | members hash >alone
   $ run add-server --seeds 3..4 --json | members hash | tail -n 1 | cmp - alone
   $ raftsim sweep ../scenarios/transfer.json --node etcd --seeds 1..2 -j 2 --double-check 1 2>/dev/null |
-  > pick 'runs as expected'
-  2 of 2 runs as expected (--node etcd)
+  > pick ^PASSED
+  PASSED: 2 runs (--node etcd)
 
 ## The library gets changes that overlap, and refuses them (all)
 

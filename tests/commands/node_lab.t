@@ -278,7 +278,7 @@ An empty entry is never delivered. On a slow network, it may be the last one whe
   $ scenario '"nodes": 3, "workload": {"clients": 0}, "network": {"delay": {"uniform": ["1ms", "220ms"]}},
   >     "expect": {"progress_within": "20s"}' >slow.json
   $ raftsim sweep slow.json --seeds 1..40 -j 1 --node './lab no-op' 2>/dev/null | tail -n 1
-  40 of 40 runs as expected (--node './lab no-op')
+  PASSED: 40 runs (--node './lab no-op')
 
 Node 1's request of term 1 arrives when node 3 has term 2 from node 2's entries, and no vote.
 
@@ -475,7 +475,7 @@ votes are repeated, and a goroutine sleeps for nanoseconds.
   snapshot-index durable.Cut
   granted Elect: Refused
   $ raftsim sweep ../scenarios/test/elections.json --seeds 1..3 --portable -j 1 --node ./lab 2>/dev/null | tail -n 1
-  3 of 3 runs as expected (--node ./lab)
+  PASSED: 3 runs (--node ./lab)
 
 With an empty entry in each heartbeat, the commit index is never that of a command, and the log never rests.
 

@@ -310,7 +310,7 @@ It logs them at once, and commits one at a time.
   $ scenario '"workload": {"clients": 0}' >idle.json
   $ cp idle.json too.json
   $ raftsim sweep idle.json too.json --seeds 1..2 --node 'sh counted' -j 1 -q | tail -n 1
-  4 of 4 runs as expected (--node 'sh counted')
+  PASSED: 4 runs (--node 'sh counted')
   $ wc -l <starts
   4
 

@@ -15,7 +15,6 @@ An adapter that prints, crashes, hangs, leaks or has a sanitizer, in each comman
   $ with run s.json --json | python3 -m json.tool --compact | members hash | cmp - hash
   $ with run s.json --trace - -q | sed '$d' | cmp - quiet
   $ with sweep s.json --seeds 1..30 -q
-  30 of 30 runs as expected (--node ./u.so)
   PASSED: 30 runs (--node ./u.so)
   $ with run s.json --double-check 1 -q
   1 of 1 scenario as expected (--node ./u.so)
@@ -252,7 +251,6 @@ A node is not accused of what it does without memory, or of the leaks of earlier
   raftsim: the run reached the limit on its own memory, which holds the nodes too; raise --max-memory above 256MiB, or look for a leak
   [2]
   $ UNRULY=leak with sweep s.json --seeds 1..12 --max-memory 256MiB -q
-  12 of 12 runs as expected (--node ./u.so)
   PASSED: 12 runs (--node ./u.so)
 
 It is accused of asking for an absurd size.
@@ -265,7 +263,7 @@ It is accused of asking for an absurd size.
 
   $ build -fsanitize=address,undefined
   $ with sweep s.json --seeds 1..30 -q
-  30 of 30 runs as expected (--node ./u.so)
+  PASSED: 30 runs (--node ./u.so)
   $ UNRULY=freed with explain - <s.json | pick 'Sanitizer:|In step|The memory|^=>'
   standard input, seed 1: node 2 ended its process in step 11 at 0.600000 s: killed by SIGABRT: AddressSanitizer: heap-use-after-free, WRITE of size 1 (--node ./u.so)
   In step 11, node 2 misuses memory:

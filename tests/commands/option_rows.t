@@ -9,7 +9,6 @@ What follows from the rows of options: their values, and where they are passed o
   To reproduce it: raftsim run good.json --seed 1 --max-virtual-time 1500us
   [1]
   $ raftsim sweep good.json --seeds 1..2 --time 0.5m --max-wall-time 90.5s -q
-  2 of 2 runs as expected (raftsim's built-in library)
   PASSED: 2 runs (raftsim's built-in library)
   $ raftsim shrink unmet.json --time 0.5m -o small.json 2>/dev/null
   $ raftsim run good.json --max-virtual-time 1.5us
@@ -42,12 +41,10 @@ What follows from the rows of options: their values, and where they are passed o
 
   $ printf '#!/bin/sh\necho "$*" >>log; exec raftsim "$@"\n' >worker; chmod +x worker
   $ raftsim sweep good.json --seeds 1..2 --command ./worker -q --strict --max-alike 10 --node builtin
-  2 of 2 runs as expected (raftsim's built-in library)
   PASSED: 2 runs (raftsim's built-in library)
   $ raftsim sweep good.json --seeds 1..2 --command ./worker -q --rules --guided -m 0x10000 \
   >   --max-virtual-time 1.5m --double-check 2 --max-alike 3 -f kept
-  2 of 2 runs as expected (raftsim's built-in library)
-  1 of them run twice and compared step by step
+  1 of the runs made twice and compared step by step
   PASSED: 2 runs (raftsim's built-in library)
   $ cat log
   run --json --seeds=1..2 --failures raftsim-failures -- good.json

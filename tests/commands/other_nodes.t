@@ -32,7 +32,6 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
   s.json: 30 of 30 seeds as expected (1 to 30)
       not tested, because the node lacks them: pre_vote, check_quorum
   s.json: waived by --allow: exactly_once.logged_without_request, in 30 runs, first with seed 1
-  30 of 30 runs as expected (--node ../build/tests/variants/logged-twice.so)
   PASSED: 30 runs (--node ../build/tests/variants/logged-twice.so)
   $ raftsim merge r.json | pick waived
   s.json: waived by --allow: exactly_once.logged_without_request, in 30 runs, first with seed 1
@@ -58,7 +57,6 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
   ALLOWED: died is waived by --allow (--node ../build/tests/dies.so)
   $ raftsim sweep leader-crash --node ../build/tests/dies.so --allow died --seeds 1..2 -q | pick -o 'waived.*|^2 of.*'
   waived by --allow: died, in 2 runs, first with seed 1
-  2 of 2 runs as expected (--node ../build/tests/dies.so)
 
 ## --portable drops counts and deadlines, and lets steps be left out
 
@@ -79,7 +77,6 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
   $ figures leader-crash --election-timeout 15s
   virtual time 504 leaders 2 elected, highest term 2 commits 5 AS EXPECTED
   $ raftsim sweep - --election-timeout 1500ms --max-virtual-time 20s --seeds 1..1 -q <s.json
-  1 of 1 run as expected (raftsim's built-in library)
   PASSED: 1 run (raftsim's built-in library)
   $ refused raftsim run s.json --election-timeout 2h
   raftsim: --election-timeout '2h': expected a duration from 1ms to 1h, such as 1.5s

@@ -64,17 +64,14 @@
   $ sweep good.json --seeds 1..60
   good.json: 60 of 60 seeds as expected (1 to 60)
       clean: 95% sure that fewer than 3 in 60 seeds fail
-  60 of 60 runs as expected (raftsim's built-in library)
   PASSED: 60 runs (raftsim's built-in library)
   $ sweep good.json --seeds 7..7
   good.json: 1 of 1 seeds as expected (7)
-  1 of 1 run as expected (raftsim's built-in library)
   PASSED: 1 run (raftsim's built-in library)
   $ sweep good.json some.json --seeds 1..100 | tee out | sed '/, seed /d'
   good.json: 100 of 100 seeds as expected (1 to 100)
       clean: 95% sure that fewer than 3 in 100 seeds fail
   some.json: 92 of 100 seeds as expected (1 to 100)
-  192 of 200 runs as expected (raftsim's built-in library)
   To reproduce the first failure: raftsim run some.json --seed 14
   Failures are saved in raftsim-failures.
   To explain the first failure: raftsim explain raftsim-failures/some-14.json
@@ -164,15 +161,15 @@ Deaths are alike, too.
   $ raftsim merge 1 2 | pick 'more seeds'
   unmet.json: 80 more seeds failed like seed 1; not listed (--max-alike 10)
   [1]
-  $ sed 's/"kind":"[^"]*",//g' r >old; raftsim merge old | pick -A 1 'runs as expected'
+  $ sed 's/"kind":"[^"]*",//g' r >old; raftsim merge old | tail -n 3
   0 of 90 runs as expected (raftsim's built-in library)
   To reproduce the first failure: raftsim run unmet.json --seed 1
   [1]
 
 ## It takes folders and streams
 
-  $ cat good.json | sweep /dev/stdin --seeds 1..2 | pick 'runs as'; ls
-  2 of 2 runs as expected (raftsim's built-in library)
+  $ cat good.json | sweep /dev/stdin --seeds 1..2 | pick ^PASSED; ls
+  PASSED: 2 runs (raftsim's built-in library)
   good.json
   some.json
   $ cat some.json | sweep - --seeds 14..14 >out
@@ -183,7 +180,6 @@ Deaths are alike, too.
   $ mkdir s; cp good.json s/b.json; cp good.json s/a.json; sweep s --seeds 1..2
   s/a.json: 2 of 2 seeds as expected (1 to 2)
   s/b.json: 2 of 2 seeds as expected (1 to 2)
-  4 of 4 runs as expected (raftsim's built-in library)
   PASSED: 4 runs (raftsim's built-in library)
 
 Not everything below /dev is a stream.
@@ -195,11 +191,10 @@ Not everything below /dev is a stream.
 ## It can be quiet
 
   $ raftsim sweep good.json --seeds 1..60 --quiet
-  60 of 60 runs as expected (raftsim's built-in library)
   PASSED: 60 runs (raftsim's built-in library)
-  $ raftsim sweep some.json good.json --seeds 1..25 -q 2>&1 | pick -A 1 'as expected'
-  48 of 50 runs as expected (raftsim's built-in library)
+  $ raftsim sweep some.json good.json --seeds 1..25 -q 2>&1 | pick 'as expected|^To reproduce|^FAILED'
   To reproduce the first failure: raftsim run some.json --seed 14
+  FAILED: 2 of 50 runs (raftsim's built-in library)
   [1]
 
 ## All is the same whatever the number of workers (all)

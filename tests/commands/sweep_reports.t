@@ -32,8 +32,8 @@ Nothing of an old file is left, nor anything beside it.
   r
   x
   1
-  $ sweep good.json --seeds 1..2 --json /dev/full | pick 'runs as'
-  2 of 2 runs as expected (raftsim's built-in library)
+  $ sweep good.json --seeds 1..2 --json /dev/full | pick ^PASSED
+  PASSED: 2 runs (raftsim's built-in library)
   [2]
 
 ## JUnit

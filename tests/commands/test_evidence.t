@@ -190,5 +190,5 @@ The node notes what has been printed when it is started for shrinking, whose fol
   $ missed --set 'snapshots={every: 5, keep: 100000}'
   "verdict":"passed"
   "missed_points":["busy-snapshots","slow-install"]
-  $ unwrap <out | pick -o 'Not tested, because no run got there: [^;]*'
+  $ unwrap <out | pick -o 'The install of a snapshot.*no run got there.'
   Not tested, because no run got there: the install of a snapshot in test/busy-snapshots

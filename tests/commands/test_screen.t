@@ -19,7 +19,7 @@ Without -v, the verdict of `raftsim test` fits a terminal of 80 by 24.
 
 ## A pass says what held and what was not tested, and -q only that it passed (all)
 
-  $ raftsim test --node ./tick.so --runs 58 --json r.json &>out; cat out; fits 16 <out
+  $ raftsim test --node ./tick.so --runs 58 --json r.json &>out; cat out; fits 22 <out
   Safety and progress held in 16 topics. These properties held: Election Safety,
   Leader Append-Only, Log Matching, Leader Completeness, State Machine Safety, One
   Vote per Term, Monotonic Term, Durable before Acknowledged, Committed on a
@@ -40,7 +40,7 @@ It stays that short with many findings and long names, and its last line keeps t
   > findings += [dict(what="expectation", kind="/expect/keeps_rules", rule=rule, text="x " * 90, scenario="x", place=0,
   >     steps=1, seed="1", saved="f.json", follow_up={"finished": True})
   >   for rule in "one_vote term_never_falls higher_term_wins heeds_leader durable_first".split()]' >many.json
-  $ raftsim merge many.json >out; fits 16 <out; pick '^(Tested|-v shows|Note|PASSED)' <out
+  $ raftsim merge many.json >out; fits 22 <out; pick '^(Tested|-v shows|Note|PASSED)' <out
   Tested: --node xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx
   -v shows 4 more causes that did not fail the test.
   Note: 1 scenario left out by --set.
@@ -48,7 +48,7 @@ It stays that short with many findings and long names, and its last line keeps t
 
 ## A pass names a broken safety rule in its last line (all)
 
-  $ raftsim test --node ./alone-without-a-vote.so --runs 58 --no-shrink &>out; fits 16 <out
+  $ raftsim test --node ./alone-without-a-vote.so --runs 58 --no-shrink &>out; fits 22 <out
   $ pick '^(Tested|deviates|Saved|PASSED)' <out
   Tested: --node ./alone-without-a-vote.so
   deviates: Node 1 leads without a majority of votes
@@ -66,7 +66,6 @@ It stays that short with many findings and long names, and its last line keeps t
 ## A failed test ends with its cause and a command that works
 
   $ raftsim test --node ./logged-twice.so --runs 1 &>out; sed '/^    In step\|^    No line/,/^$/{/./d}' out; fits 23 <out
-  To fail only on new causes, add --against OLD_BUILD or --baseline FILE.
   UNSAFE: Node 1 logs what no client asked for
       Exactly Once (dissertation, 6.3) was violated at 0.008095 s: the log of node
       1 has a command as entry 3 of term 1, but no leader accepted one from a
@@ -74,6 +73,7 @@ It stays that short with many findings and long names, and its last line keeps t
   
   Repeat: raftsim run test/churn --seed 1 --node ./logged-twice.so --portable
   Saved in raftsim-failures/churn-1.json
+  To fail only on new causes, add --against OLD_BUILD or --baseline FILE.
   1 shrunk file may depend on the nodes' random numbers; keep the saved one.
   Next: raftsim explain raftsim-failures/shrunk/churn-1.json --node ./logged-twice.so
   FAILED: 1 cause in 1 run; 14 topics not reached (--node ./logged-twice.so)

@@ -129,8 +129,6 @@ void sweep_print_summary(const struct sweep_report *report,
                          const struct sweep_summary *summary, FILE *out)
 {
     struct duplicates duplicates = {0};
-    uint64_t runs = sweep_report_runs(report);
-    uint64_t failed = sweep_report_failed(report);
     sweep_corpus_print(&report->corpus, out);
     for (uint32_t i = 0; i < report->n_scenarios && !summary->quiet; i++) {
         print_scenario(report, i, summary->strict, out);
@@ -139,19 +137,14 @@ void sweep_print_summary(const struct sweep_report *report,
         remark_counts_print_caveats(&report->scenarios[i].remarks,
                                     report->scenarios[i].path, out);
     }
-    for (uint32_t i = 0; i < report->n_scenarios; i++) {
-        failed += sweep_unlisted_runs(report, i);
-    }
     print_unlisted(report, summary, &duplicates, out);
     sweep_print_causes(report, out);
     print_origins(report, summary, out);
     implementation_print_guesses(&report->guesses, out);
-    fprintf(out, "%" PRIu64 " of %s as expected", runs - failed,
-            sim_count(runs, "run").text);
-    implementation_end_line(report->node, &report->substituted, out);
     if (report->double_check > 0) {
         fprintf(out,
-                "%" PRIu64 " of them run twice and compared step by step\n",
+                "%" PRIu64
+                " of the runs made twice and compared step by step\n",
                 sweep_report_reruns(report));
     }
     for (uint32_t i = 0; i < report->n_scenarios; i++) {

@@ -297,12 +297,12 @@ static enum exit_code run_and_report(struct test *test)
     bool good = test_explain_findings(test);
     FILE *out = report_files_out(&test->files);
     progress_bar_clear(&test->bar);
-    if (test_n_failing_causes(verdict) > 0 && !test->request.quiet &&
-        !reference_is_given(&test->reference)) {
-        known_print_advice(out);
-    }
     if (!test->verbose) {
         test_print_short_causes(verdict, program, test->request.quiet, out);
+        if (test_n_failing_causes(verdict) > 0 && !test->request.quiet &&
+            !reference_is_given(&test->reference)) {
+            known_print_advice(out);
+        }
         fflush(out);
     } else if (test->bar.wanted && !test->request.quiet &&
                !test->has_previewed && !test->no_shrink) {

@@ -1,6 +1,7 @@
 /* Prints the full verdict of `raftsim test`, for -v and GitHub's summary. */
 #include "tools/command/subcommands/test/screen.h"
 
+#include <ctype.h>
 #include <libgen.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,6 +13,8 @@
 #include "tools/command/runner/request.h"
 #include "tools/command/verdict/verdict.h"
 
+#define LABEL_COLUMNS 15 /* Those before the text of a row. */
+
 void test_add_count(struct sim_text *text, uint64_t count, const char *noun)
 {
     sim_text_add(text, "%s %s%s", report_with_commas(count).text, noun,
@@ -22,6 +25,19 @@ void test_print_paragraph(struct sim_text *text, unsigned indent, FILE *out)
 {
     if (text->size > 0) {
         terminal_wrap(out, text->bytes, indent, terminal_width(out));
+    }
+    free(text->bytes);
+    *text = (struct sim_text){0};
+}
+
+void test_print_row(const char **label, struct sim_text *text, FILE *out)
+{
+    if (text->size > 0) {
+        text->bytes[0] = (char)toupper((unsigned char)text->bytes[0]);
+        fprintf(out, "%-*s", LABEL_COLUMNS, *label);
+        terminal_hang(out, TERMINAL_PLAIN, text->bytes, LABEL_COLUMNS,
+                      terminal_width(out));
+        *label = "";
     }
     free(text->bytes);
     *text = (struct sim_text){0};
@@ -80,7 +96,7 @@ void test_print(const struct test_verdict *verdict, const char *program,
     fputc('\n', out);
     test_add_pairs(&text, verdict);
     test_print_paragraph(&text, 0, out);
-    test_print_line_coverage(&verdict->lines, true, out);
+    test_print_line_coverage(&verdict->lines, false, out);
     struct strvec caveats = test_caveats(verdict, true);
     for (size_t i = 0; i < caveats.count; i++) {
         terminal_wrap(out, caveats.items[i], 0, terminal_width(out));

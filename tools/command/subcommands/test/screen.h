@@ -21,6 +21,10 @@ void test_add_count(struct sim_text *text, uint64_t count, const char *noun);
 /* Prints the text, if any, wrapped and indented by columns, and empties it. */
 void test_print_paragraph(struct sim_text *text, unsigned indent, FILE *out);
 
+/* Does the same for a row of the list that a pass prints. It then sets `*label`
+ * to "", so that further rows go under the same label. */
+void test_print_row(const char **label, struct sim_text *text, FILE *out);
+
 /* Ends a capture of output, and returns how many screen rows it takes. */
 size_t test_count_rows(struct output_capture *capture);
 
@@ -41,11 +45,8 @@ void test_print_preview(const struct test_verdict *verdict,
 
 /* --- screen_properties.c -------------------------------------------------- */
 
-/* Appends sentences that name the properties that held: up to `max_names` that
- * were tested fully, and up to as many that were tested in part. */
-void test_add_held_properties(struct sim_text *text,
-                              const struct test_verdict *verdict,
-                              uint32_t max_names);
+/* Prints the rows of a pass that name the properties that held. */
+void test_print_held_properties(const struct test_verdict *verdict, FILE *out);
 
 /* Prints the table of the properties that were evaluated, if there is any. */
 void test_print_properties(const struct test_verdict *verdict, FILE *out);
@@ -120,9 +121,10 @@ void test_add_topic(struct sim_text *text, const struct test_verdict *verdict,
 
 /* --- unreached.c and page.c ----------------------------------------------- */
 
-/* Prints the Raft's line coverage, and with `lists_unreached` the lines that
- * never ran. Prints nothing if the node reports no coverage. */
-void test_print_line_coverage(const struct lines *lines, bool lists_unreached,
+/* Prints the Raft's line coverage and the lines that never ran, or with
+ * `is_brief` only a row of a pass. Prints nothing if the node reports no
+ * coverage. */
+void test_print_line_coverage(const struct lines *lines, bool is_brief,
                               FILE *out);
 
 /* Appends an HTML section with the lines that never ran, if they are known. */
@@ -139,7 +141,7 @@ void test_add_source_line(struct sim_text *html, uint64_t line,
 struct strvec test_caveats(const struct test_verdict *verdict,
                            bool lists_rules_off);
 
-/* Prints in a few lines what could not be checked, with counts for names. */
+/* Prints the rows of a pass on what was not tested, and how to test more. */
 void test_print_scope_briefly(const struct test_verdict *verdict, FILE *out);
 
 /* Appends which shards (shares of the runs) the verdict covers, if not all. */

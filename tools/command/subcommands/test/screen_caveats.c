@@ -191,73 +191,153 @@ static void list_hidden_state_gaps(struct strvec *gaps,
             "feature", "features");
 }
 
-static void list_gaps(struct strvec *gaps, const struct test_verdict *verdict)
+/* Prints the gaps as one row, if there are any, and empties their list. */
+static void print_gaps(const char **label, struct strvec *gaps,
+                       const char *reason, FILE *out)
+{
+    struct sim_text text = {0};
+    if (gaps->count > 0) {
+        strvec_enumerate(&text, gaps);
+        sim_text_put(&text, reason);
+    }
+    test_print_row(label, &text, out);
+    strvec_free(gaps);
+}
+
+static uint32_t lacking_features(const struct test_verdict *verdict)
+{
+    return verdict->lacks & ~(uint32_t)SIM_FEATURE_FILES;
+}
+
+static void list_missing_features(struct strvec *gaps, uint32_t missing)
+{
+    if ((missing & SIM_FEATURE_SNAPSHOTS) != 0) {
+        strvec_add(gaps, "snapshots");
+    }
+    if ((missing & SIM_FEATURE_MEMBERS) != 0) {
+        strvec_add(gaps, "membership changes");
+    }
+    bool has_names = gaps->count > 0;
+    add_gap(gaps, __builtin_popcount(missing) - (int)gaps->count,
+            has_names ? "more feature" : "feature",
+            has_names ? "more features" : "features");
+}
+
+/* Prints what no run can test with this node. */
+static void print_node_gaps(const char **label,
+                            const struct test_verdict *verdict, FILE *out)
 {
     const struct scope *scope = &verdict->scope;
-    uint32_t lacks = verdict->lacks & ~(uint32_t)SIM_FEATURE_FILES;
-    int topics = 0;
-    const char *name = NULL;
-    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
-        if (test_is_listed(verdict, topic) &&
-            test_topic_result(verdict, topic) == TEST_NOT_TESTED) {
-            topics++;
-            name = test_topics[topic].name;
-        }
-    }
+    uint32_t lacks = lacking_features(verdict);
+    struct strvec gaps = {0};
     if (!scope_tests_state(scope)) {
-        list_hidden_state_gaps(gaps, scope, lacks);
-    } else {
-        const char *part;
-        for (size_t i = 0; (part = scope_untested_part(scope, i)) != NULL;
-             i++) {
-            strvec_add(gaps, "%s", part);
-        }
-        if (scope_missing(scope, lacks) != lacks) {
-            strvec_add(gaps, "drifting clocks");
-        }
-        add_gap(gaps, __builtin_popcount(scope_missing(scope, lacks)),
-                "feature", "features");
-        add_gap(gaps, __builtin_popcount(verdict->unchecked), "property",
-                "properties");
-        add_gap(gaps, (int)scope_count_rules_off(scope, false), "rule",
-                "rules");
+        list_hidden_state_gaps(&gaps, scope, lacks);
+        print_gaps(label, &gaps, "", out);
+        return;
     }
+
+    const char *part;
+    for (size_t i = 0; (part = scope_untested_part(scope, i)) != NULL; i++) {
+        strvec_add(&gaps, "%s", part);
+    }
+    if (scope_missing(scope, lacks) != lacks) {
+        strvec_add(&gaps, "drifting clocks");
+    }
+    print_gaps(label, &gaps, "", out);
+
+    list_missing_features(&gaps, scope_missing(scope, lacks));
+    print_gaps(label, &gaps, " (not declared)", out);
+
+    add_gap(&gaps, __builtin_popcount(verdict->unchecked), "property",
+            "properties");
+    add_gap(&gaps, (int)scope_count_rules_off(scope, false),
+            "rule of the paper", "rules of the paper");
+    print_gaps(label, &gaps, " (not checkable in this node)", out);
+}
+
+/* Prints what these runs have not come to. */
+static void print_run_gaps(const char **label,
+                           const struct test_verdict *verdict, FILE *out)
+{
+    struct strvec gaps = {0};
     /* The faults of a composed run may leave no time for any write. */
     const uint64_t *untaken = verdict->counts[RUN_COUNT_NO_LARGE_VALUE];
     if (verdict->cuts_commands || verdict->limits_values ||
         test_sum(untaken) > untaken[test_topic_of(TOPIC_COMPOSED)]) {
-        strvec_add(gaps, "large values");
+        strvec_add(&gaps, "large values");
     }
     if (test_sum(verdict->counts[RUN_COUNT_TOO_FEW]) > 0) {
-        strvec_add(gaps, "a lag of a thousand entries");
+        strvec_add(&gaps, "a lag of a thousand entries");
+    }
+
+    int topics = 0;
+    const char *name = NULL;
+    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+        if (!test_is_listed(verdict, topic) ||
+            test_topic_result(verdict, topic) != TEST_NOT_TESTED) {
+            continue;
+        }
+        if (test_topics[topic].kind == TOPIC_SWARMS) {
+            strvec_add(&gaps, "long runs with random faults");
+        } else {
+            topics++;
+            name = test_topics[topic].name;
+        }
     }
     if (topics == 1) {
-        strvec_add(gaps, "the topic %s", name);
+        strvec_add(&gaps, "the topic %s", name);
     } else {
-        add_gap(gaps, topics, "topic", "topics");
+        add_gap(&gaps, topics, "topic", "topics");
     }
+    print_gaps(label, &gaps, "", out);
+
+    const struct strvec *names = &verdict->missed_points;
+    for (size_t i = 0; i < names->count; i++) {
+        strvec_add(&gaps, "%s in test/%s",
+                   point_text(test_point_of(names->items[i])), names->items[i]);
+    }
+    print_gaps(label, &gaps, " (no run got there)", out);
+}
+
+static void print_advice(const struct test_verdict *verdict, FILE *out)
+{
+    const struct scope *scope = &verdict->scope;
+    const char *label = "To test more";
+    struct sim_text text = {0};
+    if (verdict->shards.count == 1 &&
+        test_verdict_runs(verdict) < verdict->pairs.runs_for_all) {
+        sim_text_add(&text,
+                     "give --runs %" PRIu64
+                     ", which tries all pairs of kinds of fault",
+                     verdict->pairs.runs_for_all);
+        test_print_row(&label, &text, out);
+    }
+    if ((scope_missing(scope, lacking_features(verdict)) & scope->declarable) !=
+        0) {
+        sim_text_put(
+            &text,
+            "declare the features that your Raft has ('raftsim help nodes')");
+        test_print_row(&label, &text, out);
+    }
+    sim_text_put(
+        &text, "add -v to see each topic, property and feature, with reasons");
+    test_print_row(&label, &text, out);
 }
 
 void test_print_scope_briefly(const struct test_verdict *verdict, FILE *out)
 {
-    struct strvec gaps = {0};
+    const char *label = "Not tested";
+    print_node_gaps(&label, verdict, out);
+    print_run_gaps(&label, verdict, out);
+    print_advice(verdict, out);
+
     struct sim_text text = {0};
-    list_gaps(&gaps, verdict);
-    if (gaps.count > 0) {
-        sim_text_put(&text, "Not tested: ");
-        strvec_enumerate(&text, &gaps);
-        sim_text_put(&text, ". -v has the details.");
-    }
-    test_print_paragraph(&text, 0, out);
-    add_missed_points(&text, verdict);
-    test_print_paragraph(&text, 0, out);
     add_late_campaigns(&text, verdict);
     test_print_paragraph(&text, 0, out);
     add_unparsed_reads(&text, verdict);
     test_print_paragraph(&text, 0, out);
     add_set_options(&text, verdict);
     test_print_paragraph(&text, 0, out);
-    strvec_free(&gaps);
 }
 
 void test_add_shards(struct sim_text *text, const struct test_verdict *verdict)

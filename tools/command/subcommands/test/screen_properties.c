@@ -12,38 +12,42 @@
 #include "tools/command/subcommands/test/screen.h"
 #include "tools/command/verdict/verdict.h"
 
-/* Appends `prefix` and "A, B and C." for the properties with this result, if
- * there are any. Beyond `max_names` names, it ends in "and 3 more". */
-static void add_names(struct sim_text *text, const char *prefix,
-                      const struct test_verdict *verdict,
-                      enum test_property_result result, uint32_t max_names)
+/* A pass names so many, which are those of the paper's Figure 3 if all held. */
+#define MAX_NAMES 5u
+
+/* Appends "A, B and 3 more properties" for those with this result, if any. */
+static void add_names(struct sim_text *text, const struct test_verdict *verdict,
+                      enum test_property_result result)
 {
     struct strvec names = {0};
     unsigned count = 0;
     for (uint32_t i = 0; i < sim_property_count(); i++) {
-        if (test_property_result(verdict, i) == result && count++ < max_names) {
+        if (test_property_result(verdict, i) == result && count++ < MAX_NAMES) {
             strvec_add(&names, "%s",
                        sim_property_heading((enum sim_property)i));
         }
     }
-    if (count > max_names) {
-        strvec_add(&names, "%u more", count - (unsigned)max_names);
+    if (count > MAX_NAMES) {
+        strvec_add(&names, "%u more %s", count - MAX_NAMES,
+                   count == MAX_NAMES + 1 ? "property" : "properties");
     }
-    if (count > 0) {
-        sim_text_put(text, prefix);
-        strvec_enumerate(text, &names);
-        sim_text_put(text, ".");
-    }
+    strvec_enumerate(text, &names);
     strvec_free(&names);
 }
 
-void test_add_held_properties(struct sim_text *text,
-                              const struct test_verdict *verdict,
-                              uint32_t max_names)
+void test_print_held_properties(const struct test_verdict *verdict, FILE *out)
 {
-    add_names(text, " These properties held: ", verdict, TEST_HELD, max_names);
-    add_names(text, " These held, but were tested only in part: ", verdict,
-              TEST_HELD_PARTLY, max_names);
+    struct sim_text text = {0};
+    add_names(&text, verdict, TEST_HELD);
+    test_print_row(&(const char *){"Held"}, &text, out);
+
+    add_names(&text, verdict, TEST_HELD_PARTLY);
+    if (text.size > 0) {
+        sim_text_put(
+            &text,
+            " held, but raftsim did some of that work in place of your Raft");
+    }
+    test_print_row(&(const char *){"Partly tested"}, &text, out);
 }
 
 void test_print_properties(const struct test_verdict *verdict, FILE *out)

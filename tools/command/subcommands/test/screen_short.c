@@ -11,6 +11,7 @@
 #include "sim/check/checks.h"
 #include "tools/command/causes/findings.h"
 #include "tools/command/causes/known.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failure.h"
@@ -23,11 +24,8 @@
 
 /* Rows for a failure, a pass, and source shown mid-test. A terminal has 24. */
 #define MAX_FAILURE_ROWS 23u
-#define MAX_PASS_ROWS 16u
+#define MAX_PASS_ROWS 22u
 #define PREVIEW_SOURCE_ROWS 16u
-
-/* With little room, a pass names only the properties of Raft's Figure 3. */
-#define FEW_PROPERTIES 5u
 
 struct screen {
     const struct test_verdict *verdict;
@@ -130,6 +128,25 @@ static void print_briefly(const struct screen *screen,
     }
 }
 
+/* Names the Raft, if the last line has no room for that. */
+static void print_raft_name(const struct screen *screen, FILE *out)
+{
+    const struct test_verdict *verdict = screen->verdict;
+    if (screen->end.names_raft) {
+        return;
+    }
+    char *node = implementation_describe(verdict->node, NULL);
+    char *all = implementation_describe(verdict->node, &verdict->substituted);
+    const char *rest = all + strlen(node);
+    fprintf(out, "Tested: %s\n", node);
+    if (rest[0] != '\0') {
+        terminal_wrap(out, rest + strspn(rest, ", "), INDENT,
+                      terminal_width(out));
+    }
+    free(all);
+    free(node);
+}
+
 /* --- a test that failed --------------------------------------------------- */
 
 /* Returns the first cause for which the test fails. There has to be one. */
@@ -226,6 +243,16 @@ static void print_fully(const struct screen *screen,
     }
 }
 
+/* Prints what the causes of a failed test are about, and rest on. */
+static void print_conditions(const struct screen *screen, FILE *out)
+{
+    struct sim_text text = {0};
+    print_raft_name(screen, out);
+    implementation_print_guesses(&screen->verdict->guesses, out);
+    test_add_shards(&text, screen->verdict);
+    test_print_paragraph(&text, 0, out);
+}
+
 /* Returns the rows that the screen leaves for the source. They must not depend
  * on the result of shrinking, which comes later. */
 static size_t source_rows_for(const struct screen *screen,
@@ -243,6 +270,7 @@ static size_t source_rows_for(const struct screen *screen,
             : NULL;
     output_capture_begin(&capture);
     print_fully(screen, &plain, 0, capture.file);
+    print_conditions(screen, capture.file);
     print_next_steps(screen, &plain, capture.file);
     size_t rows = test_count_rows(&capture);
     rows += test_n_failing_causes(screen->verdict) > 1; /* for the others */
@@ -260,34 +288,10 @@ void test_print_preview(const struct test_verdict *verdict,
     print_fully(&screen, &unsaved, PREVIEW_SOURCE_ROWS, out);
 }
 
-/* Names the Raft, if the last line has no room for that. */
-static void print_raft_name(const struct screen *screen, FILE *out)
-{
-    const struct test_verdict *verdict = screen->verdict;
-    if (screen->end.names_raft) {
-        return;
-    }
-    char *node = implementation_describe(verdict->node, NULL);
-    char *all = implementation_describe(verdict->node, &verdict->substituted);
-    const char *rest = all + strlen(node);
-    fprintf(out, "Tested: %s\n", node);
-    if (rest[0] != '\0') {
-        terminal_wrap(out, rest + strspn(rest, ", "), INDENT,
-                      terminal_width(out));
-    }
-    free(all);
-    free(node);
-}
-
 static void print_failed_test(const struct screen *screen, FILE *out)
 {
     const struct test_verdict *verdict = screen->verdict;
     const struct finding *worst = worst_cause(verdict);
-    struct sim_text text = {0};
-    print_raft_name(screen, out);
-    implementation_print_guesses(&verdict->guesses, out);
-    test_add_shards(&text, verdict);
-    test_print_paragraph(&text, 0, out);
     for (size_t i = verdict->findings.count; i-- > 0;) {
         const struct finding *finding = &verdict->findings.items[i];
         if (finding != worst && test_is_cause(verdict, finding) &&
@@ -298,6 +302,7 @@ static void print_failed_test(const struct screen *screen, FILE *out)
     }
     known_print_notes(&verdict->findings, out);
     print_fully(screen, worst, source_rows_for(screen, worst), out);
+    print_conditions(screen, out);
 }
 
 /* --- a test that did not fail --------------------------------------------- */
@@ -309,25 +314,33 @@ static bool topic_held(const struct test_verdict *verdict, uint32_t topic)
            (result == TEST_PASSED || result == TEST_DEVIATES);
 }
 
-static void print_what_held(const struct test_verdict *verdict,
-                            bool has_all_names, FILE *out)
+/* The row of topics names only those that any reader knows. */
+static void print_topics(const struct test_verdict *verdict, FILE *out)
 {
-    struct sim_text text = {0};
+    static const char *const plain[] = {"elections", "replication",
+                                        "partitions", "crashes"};
+    struct strvec names = {0};
     uint64_t count = 0;
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         count += topic_held(verdict, topic);
+        for (size_t i = 0; i < sizeof plain / sizeof *plain; i++) {
+            if (strcmp(plain[i], test_topics[topic].name) == 0 &&
+                topic_held(verdict, topic)) {
+                strvec_add(&names, "%s", plain[i]);
+            }
+        }
     }
-    if (count == 0) {
-        return;
+    if (count > names.count) {
+        strvec_add(&names, "%s",
+                   sim_count(count - names.count,
+                             names.count > 0 ? "more topic" : "topic")
+                       .text);
     }
-    sim_text_put(&text, scope_tests_state(&verdict->scope)
-                            ? "Safety and progress held in "
-                            : "The answers passed every check in ");
-    test_add_count(&text, count, "topic");
-    sim_text_put(&text, ".");
-    test_add_held_properties(&text, verdict,
-                             has_all_names ? UINT32_MAX : FEW_PROPERTIES);
-    test_print_paragraph(&text, 0, out);
+
+    struct sim_text text = {0};
+    strvec_enumerate(&text, &names);
+    test_print_row(&(const char *){"Passed"}, &text, out);
+    strvec_free(&names);
 }
 
 /* Prints the old causes and the first `max_shown` others, and counts the rest.
@@ -352,8 +365,8 @@ static void print_harmless_causes(const struct screen *screen, size_t max_shown,
     }
 }
 
-/* `brevity` 0 prints all; 1 drops some names of properties, 2 also the causes'
- * descriptions, and each further step one more cause. */
+/* `brevity` 0 prints all; 1 drops the causes' descriptions, and each further
+ * step one more cause. */
 static void print_not_failed(const struct screen *screen, size_t brevity,
                              FILE *out)
 {
@@ -362,13 +375,12 @@ static void print_not_failed(const struct screen *screen, size_t brevity,
     print_raft_name(screen, out);
     if (!screen->is_quiet) {
         print_harmless_causes(
-            screen, verdict->findings.count - (brevity > 2 ? brevity - 2 : 0),
-            brevity < 2, out);
+            screen, verdict->findings.count - (brevity > 1 ? brevity - 1 : 0),
+            brevity == 0, out);
         if (!test_verdict_is_undecided(verdict)) {
-            print_what_held(verdict, brevity == 0, out);
-            test_add_pairs(&text, verdict);
-            test_print_paragraph(&text, 0, out);
-            test_print_line_coverage(&verdict->lines, false, out);
+            print_topics(verdict, out);
+            test_print_held_properties(verdict, out);
+            test_print_line_coverage(&verdict->lines, true, out);
             test_print_scope_briefly(verdict, out);
         }
         implementation_print_guesses(&verdict->guesses, out);
@@ -384,7 +396,7 @@ static void print_not_failed(const struct screen *screen, size_t brevity,
 static size_t fitting_brevity(const struct screen *screen)
 {
     size_t brevity = 0;
-    for (; brevity < screen->verdict->findings.count + 2; brevity++) {
+    for (; brevity < screen->verdict->findings.count + 1; brevity++) {
         struct output_capture capture;
         output_capture_begin(&capture);
         print_not_failed(screen, brevity, capture.file);

@@ -30,13 +30,19 @@ static void add_total(struct sim_text *text, const struct lines *lines)
     }
 }
 
-void test_print_line_coverage(const struct lines *lines, bool lists_unreached,
+void test_print_line_coverage(const struct lines *lines, bool is_brief,
                               FILE *out)
 {
     struct sim_text text = {0};
+    if (is_brief && lines->count > 0) {
+        add_lines_ran(&text, lines_count(lines->files, lines->count));
+        sim_text_put(&text, " of your Raft");
+        test_print_row(&(const char *){"Code reached"}, &text, out);
+        return;
+    }
     add_total(&text, lines);
     test_print_paragraph(&text, 0, out);
-    for (size_t i = 0; lists_unreached && i < lines->count; i++) {
+    for (size_t i = 0; i < lines->count; i++) {
         const struct lines_file *file = &lines->files[i];
         struct lines_block block = {0};
         while (lines_next_block(file, &block)) {
