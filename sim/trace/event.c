@@ -332,9 +332,31 @@ void sim_world_event_summarize(struct sim_text *text,
     sim_origin_describe(text, event->origin);
 }
 
+void sim_trace_set_listener(struct sim_trace *trace,
+                            struct sim_listener *listener)
+{
+    trace->listener = listener;
+}
+
+bool sim_trace_has_listener(const struct sim_trace *trace)
+{
+    return trace->listener != NULL;
+}
+
+void sim_trace_leader(struct sim_trace *trace, uint64_t time_us, uint32_t node,
+                      uint64_t term)
+{
+    if (trace->listener != NULL) {
+        trace->listener->leader(trace->listener, time_us, node, term);
+    }
+}
+
 void sim_trace_world_event(struct sim_trace *trace, uint64_t time_us,
                            const struct sim_world_event *event)
 {
+    if (trace->listener != NULL) {
+        trace->listener->event(trace->listener, time_us, event);
+    }
     if (sim_trace_wants_text(trace)) {
         char string[TRACE_LINE_SIZE];
         struct sim_text text = sim_text_in(string, sizeof string);

@@ -111,8 +111,8 @@ Without a baseline, the run ends at the breach, unless it is told to go on.
   $ raftsim run calm.json --node ./toy.so | pick -o '^FAILED: [a-z_]*'
   FAILED: durable_before_acknowledged
   [1]
-  $ raftsim run calm.json --node ./toy.so --continue-after $vote_check | pick 'went on'
-  Violated, but the run went on: durable_before_acknowledged.
+  $ raftsim run calm.json --node ./toy.so --continue-after $vote_check | pick -o '[0-9] violated|.*went on'
+  1 violated
   durable_before_acknowledged.vote_not_durable: failed, and the run went on
   $ refused raftsim run calm.json --continue-after $leaders
   raftsim: --continue-after 'election_safety.second_leader_in_term': not a check that a run can go on after; 'raftsim help schema' lists them under "continue_after"

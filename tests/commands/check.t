@@ -181,5 +181,5 @@ A saved failure keeps it.
 
 What is drawn from a range is reported.
 
-  $ scenario '"faults": [{"at": "1ms..20ms", "pause": 1}]' | raftsim run - | pick -o 'faults.0.at=[0-9.]+ms'
+  $ scenario '"faults": [{"at": "1ms..20ms", "pause": 1}]' | raftsim run - --details | pick -o 'faults.0.at=[0-9.]+ms'
   faults.0.at=13.606ms

@@ -7,7 +7,7 @@ A guess gives a remark, and never a failure. node_lab.t has the guesses about th
   $ scenario '"workload": {"clients": 1, "rate": "5/s", "sessions": false}' >calm.json
   $ glue() { sed "$@" ../tests/python/threaded.py >mine.py; }
   $ run() {
-  >   raftsim run "${1:-calm.json}" --node ./mine.py >out 2>&1; echo "exit code $?"
+  >   raftsim run "${1:-calm.json}" --details --node ./mine.py >out 2>&1; echo "exit code $?"
   >   sed -n '/^Remark/,/^$/p' out | unwrap | sed 's/ Remark:/\nRemark:/g; /^ *$/d'
   >   sed -n "s/^raftsim: --node '[^']*': //p; s/^\(FAILED.*\) (.*/\1/p" out
   > }

@@ -30,12 +30,12 @@ Another Raft, the toy of tests/nodes, behind an adapter.
   not evaluated: it does not take snapshots
   $ pick -o '^holds Committed on a Quorum \(paper, 5.3\) ' <out
   holds Committed on a Quorum (paper, 5.3)
-  $ run transfer | pick '^lacks'
+  $ run transfer --details | pick '^lacks'
   lacks transfer (required), pre_vote (optional), check_quorum (optional)
   [1]
   $ run leader-crash --json | pick -o '"lacks":[^]]*],"is_without":[^]]*]'
   "lacks":[],"is_without":["pre_vote","check_quorum"]
-  $ raftsim run ../scenarios/leader-crash.json | grep -c lacks
+  $ raftsim run ../scenarios/leader-crash.json --details | grep -c lacks
   0
   [1]
 

@@ -42,7 +42,7 @@ A black box of the native kit gets requests for snapshots, transfers and changes
   node 2 says that it leads term 3
   restart: node 3
   AS EXPECTED
-  $ run | pick -o 'requests .*'
+  $ run --details | pick -o 'requests .*'
   requests 1 made, 1 completed, 0 rejected
 
 ## A request can use a word of an earlier reply

@@ -20,7 +20,7 @@ answers reads from what it has committed.
   Stale read: client 1 got v1 instead of v2
   FAILED: linearizability was violated
   [1]
-  $ plant stale_read -e "$stale"; run --trace trace >out; unnamed <out | pick '^(FAILED|AS EXPECTED)'
+  $ plant stale_read -e "$stale"; run --trace trace --details >out; unnamed <out | pick '^(FAILED|AS EXPECTED)'
   AS EXPECTED
   $ sed -n 's/.*\(client . read v.\) ([^)]*) \(from node .\).*/\1 \2/p' <trace
   client 1 read v1 from node 3

@@ -158,12 +158,11 @@ Releases saved such failures.
 
   $ DOES='[ $n -lt 2 ] || { echo "KeyError: 3" >&2; exit 1; }' run x.json --node "sh $follower" | sed '/The last steps/d; /^\[/d; /^FAILED/,$d' | uniq
   KeyError: 3
-  x.json, seed 1 (--node 'sh ../tests/nodes/follower.sh')
-  
-    Node 1 crashed: KeyError
+  Node 1 crashed: KeyError
       node 1: the program ended with exit code 1: KeyError: 3
     The run ended in step 4, at 0.000500 s.
   
+  x.json, seed 1 (--node 'sh ../tests/nodes/follower.sh')
     --details prints the whole summary, and -v the trace too.
   
   [3]

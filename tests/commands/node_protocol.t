@@ -332,7 +332,7 @@ They are 1 to 2 s, and a leader is elected as soon as for any other node.
 A swarm names nodes that only its larger clusters have.
 
   $ for seed in 1 2 3; do
-  >   raftsim run swarm --node "$complete small" --portable -s $seed --max-steps 1 2>&1 | pick -o 'not a node|cluster [0-9]+ nodes?'
+  >   raftsim run swarm --node "$complete small" --portable -s $seed --max-steps 1 --details 2>&1 | pick -o 'not a node|cluster [0-9]+ nodes?'
   > done | uniq
   cluster 3 nodes
   [1]

@@ -264,7 +264,7 @@ A follower stores its log, but not its term.
   $ changed 's/^ *reply = {"term.*/&; self.term += self.me == 2/'
   $ scenario '"workload": {"clients": 0}, "expect": {"progress_within": "never"}, "faults": [
   >   {"at": "0s", "crash": 3}, {"at": "0s", "expire_timer": 1}]' | sed 's/"1s"/"50ms"/' >once.json
-  $ node=./mine.py run once.json | pick -o '[0-9]* elected|^AS EXPECTED|^FAILED.*'
+  $ node=./mine.py run once.json --details | pick -o '[0-9]* elected|^AS EXPECTED|^FAILED.*'
   1 elected
   AS EXPECTED
 
@@ -275,7 +275,7 @@ An answer takes 0.4 s by the Raft's clock. The network is faster after the durat
   $ changed 's/^CALL_TIMEOUT = .*/CALL_TIMEOUT = 0.2/'
   $ scenario '"network": {"delay": "20ms"}, "workload": {"clients": 0},
   >   "expect": {"progress_within": "2s"}' >slow.json
-  $ node=./mine.py run slow.json | pick '^availability|AS EXPECTED|FAILED'
+  $ node=./mine.py run slow.json --details | pick '^availability|AS EXPECTED|FAILED'
   availability 1.000000 s without a leader
   AS EXPECTED (--node ./mine.py)
 
@@ -288,7 +288,7 @@ It takes one command at a time, and the others wait in a queue.
   $ changed 's/^import json/import json, concurrent.futures as futures/
   >   s/^    def submit.*/    def submit(self, command, one=futures.ThreadPoolExecutor(1)):\
   >         one.submit(time.sleep, 1.5).result()/'
-  $ node=./mine.py run busy.json | pick '^backlog|AS EXPECTED|FAILED'
+  $ node=./mine.py run busy.json --details | pick '^backlog|AS EXPECTED|FAILED'
   AS EXPECTED (--node ./mine.py)
 
 It logs them at once, and commits one at a time.
@@ -297,7 +297,7 @@ It logs them at once, and commits one at a time.
   >         threading.Thread(target=self.creep).start()/
   >   $a\    def creep(self):\
   >         while not time.sleep(1.5): self.commit = min(self.commit + 1, len(self.log))'
-  $ node=./mine.py run busy.json | pick '^backlog|AS EXPECTED|FAILED'
+  $ node=./mine.py run busy.json --details | pick '^backlog|AS EXPECTED|FAILED'
   AS EXPECTED (--node ./mine.py)
 
 ## One worker makes all runs, and imports libraries once (all)
@@ -418,7 +418,7 @@ Its text does not tell causes apart.
   $ later() {
   >   changed "s/^    def on_append.*/&\n        if $1: $2; return False/"
   >   node=./mine.py run short.json "${@:3}" | unwrap |
-  >     pick -o '(invalid state:|^raftsim).*' | sed -n '1s/ FAILED: .*//; 1s/ from [0-9][0-9]* / from N /; 1p'
+  >     pick -o '(invalid state:|^raftsim).*' | sed -n '1s/ The run ended in step .*//; 1s/ from [0-9][0-9]* / from N /; 1p'
   > }
   $ later 'not self.log' 'self.commit = -1' --failures kept
   invalid state: its commit index went from N to -1

@@ -30,7 +30,7 @@ If raftsim is the storage, the checksums are its own.
   [1]
   $ scenario '"workload": {"clients": 0}, "disk": {"fsync_lies": "50%"}, "initial": [{"node": 1, "log": [1]}]' >s.json
   $ for storage in files raftsim; do
-  >   raftsim run s.json --node "$complete $storage" --strict | pick -o 'no fsync lied|all disks began empty|^(FAILED|AS EXPECTED)' | xargs
+  >   raftsim run s.json --node "$complete $storage" --strict --details | pick -o 'no fsync lied|all disks began empty|^(FAILED|AS EXPECTED)' | xargs
   > done
   no fsync lied all disks began empty FAILED
   AS EXPECTED

@@ -71,7 +71,7 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
 
 ## --election-timeout scales every time, defaults and rates included
 
-  $ figures() { raftsim run "$@" | pick -o '^virtual time [0-9]+|^commits [0-9]|^leaders.*|^AS EXPECTED' | xargs; }
+  $ figures() { raftsim run "$@" --details | pick -o '^virtual time [0-9]+|^commits [0-9]|^leaders.*|^AS EXPECTED' | xargs; }
   $ figures leader-crash
   virtual time 5 leaders 2 elected, highest term 2 commits 4 AS EXPECTED
   $ figures leader-crash --election-timeout 15s

@@ -44,7 +44,7 @@ Two nemeses, each of which acts in any seed.
   1
   $ good --situations | pick mail_after_cut
   mail_after_cut never
-  $ good --no-checks | pick -o 'CHECKS WERE OFF|^history'
+  $ good --no-checks --details | pick -o 'CHECKS WERE OFF|^history'
   CHECKS WERE OFF
   $ unmet --seed 9 | pick -o '^/expect/[a-z_]*: expected|^FAILED.*|^To .*'
   /expect/commits_at_least: expected
@@ -194,16 +194,16 @@ is. On this kind of socket, each write is a message.
 ## It leaves nemeses out
 
   $ counts() { pick -o '[0-9] of 2 nemeses|[0-9]+ crashes'; }
-  $ harassed | counts
+  $ harassed --details | counts
   2 of 2 nemeses
   9 crashes
-  $ harassed --without /nemeses/1 | counts
+  $ harassed --without /nemeses/1 --details | counts
   1 of 2 nemeses
   9 crashes
-  $ harassed --without /nemeses/0 | counts
+  $ harassed --without /nemeses/0 --details | counts
   1 of 2 nemeses
   0 crashes
-  $ harassed --without /nemeses/1,/nemeses/0 | counts
+  $ harassed --without /nemeses/1,/nemeses/0 --details | counts
   0 of 2 nemeses
   0 crashes
   $ harassed --without /nemeses/1 --max-steps 9 | pick '^To reproduce'
@@ -325,8 +325,8 @@ The signal comes when the trace has begun; twice, as from timeout(1).
   Progress (paper, 5.6) was violated
   FAILED
   [1]
-  $ good | pick ^cluster
+  $ good --details | pick ^cluster
   cluster 3 nodes, pre-vote on, check-quorum on
-  $ good --node ../build/tests/tick.so | pick '^(cluster|lacks)'
+  $ good --node ../build/tests/tick.so --details | pick '^(cluster|lacks)'
   cluster 3 nodes
   lacks pre_vote (optional), check_quorum (optional)

@@ -47,7 +47,7 @@ In the order of names, and only what may be a scenario.
 This run ends before any answer.
 
   $ echo '{"description": "x", "duration": "50ms", "expect": {"progress_within": "never"}}' |
-  > run - | pick -o '^session - - - 0\.0'
+  > run - --details | pick -o '^session - - - 0\.0'
   session - - - 0.0
 
 ## It names what failed at the end, with the command that shows it again

@@ -1,21 +1,21 @@
-`raftsim run` prints a failure on one screen, and the rest on request.
+`raftsim run` prints a result on one screen, and the rest on request.
 
   $ forget='"faults": [{"at": "500ms", "crash": "all", "lost_writes": "200ms", "for": "10ms"}]'
   $ fits() { "$@" >out; fold -w 80 out | awk 'NR == 25 { print "too long" }'; pick -o '^FAILED[^(]*|^To [a-z]*' <out | xargs; }
+  $ passes() { raftsim run "$@" >out; awk -v file="$1" 'NR == 25 || (length > 80 && !/^To /) { print file ": " $0 }' out; }
 
 ## A failure has the violation, the verdict and two commands
 
   $ scenario "$forget" >s.json; raftsim run s.json
-  s.json, seed 1 (raftsim's built-in library)
-  
-    Node 1 became leader without committed entry 26
-    In step 327:
+  Node 1 became leader without committed entry 26
+    Detected in step 327 (the step that caused it can be earlier):
       Leader Completeness (paper, Figure 3) was violated at 0.758620 s: the disk
       of node 3, like 2 others, lost what it had reported as durable (at 0.500000
       s: entries 11 to 26), which Raft does not survive. After that, node 1 became
       leader of term 2 without entry 26 of term 1, which node 1 had committed in
       term 1; the log of node 1 has no entry 26 (its log ends at 10).
   
+  s.json, seed 1 (raftsim's built-in library)
     --details prints the whole summary, and -v the trace too.
   
   FAILED: leader_completeness was violated (raftsim's built-in library)
@@ -28,11 +28,11 @@
   $ scenario "$forget" >s.json
   $ raftsim run s.json --details 2>&1 | grep -v 'wall time' >details
   [1]
-  $ pick -o '^hash|^violated|^The last steps|^In step' <details
+  $ pick -o '^hash|^violated|^The last steps|^Detected in step' <details
   hash
   violated
   The last steps
-  In step
+  Detected in step
   $ raftsim run s.json -v 2>trace | grep -v 'wall time' | diff - details
   [1]
   $ pick -c 'lost writes' <trace
@@ -58,27 +58,147 @@
   $ scenario "\"faults\": [$(times 30 '{"at": "500ms", "crash": 1}')]" >s.json
   $ fits raftsim run s.json --strict; pick 'more lines' <out
   FAILED: a part of the scenario tested nothing, or not what it seems to To reproduce
-  ... and 14 more lines
+  ... and 13 more lines
   $ scenario "\"expect\": {\"during\": [$(times 12 '{"from": "0s", "until": "1s", "commits_at_least": 9999}')]}" >s.json
   $ fits raftsim run s.json; pick 'more lines' <out
   FAILED: an expectation was not met To reproduce To explain
-  ... and 11 more lines
+  ... and 10 more lines
   $ raftsim run s.json --details | pick -c '^/expect'
   12
   [1]
 
-## A pass names the properties that it did not fully check
+## A pass tells what happened, and what held
+
+  $ scenario '"nodes": 5, "faults": [{"at": "400ms", "partition": [["leader", "a follower"], "rest"], "for": "500ms"}]' >s.json
+  $ raftsim run s.json >out; grep -v 'other properties' out
+  s.json, seed 1 (raftsim's built-in library)
+    x
+  
+    0.174 s  node 1 becomes leader of term 1
+    0.400 s  the network splits: nodes 1, 4 | nodes 2, 3, 5
+    0.612 s  node 2 becomes leader of term 2
+    0.900 s  the partition ends
+    1.051 s  the run of 5 nodes ends, with 29 entries committed
+  
+    Election Safety       held, checked 254 times
+    Leader Append-Only    held, checked 31 times
+    Log Matching          held, checked 141 times
+    Leader Completeness   held, checked 1 time
+    State Machine Safety  held, checked 501 times
+    hash                  4eb669cd8301bf57
+    The same seed gives this run and this checksum. --details prints more.
+  
+  AS EXPECTED (raftsim's built-in library)
+  $ raftsim run s.json --double-check 1 | grep -v 'double check' | diff - out
+  $ raftsim run s.json --details | pick '^hash|Figure 3'
+  hash 4eb669cd8301bf57
+  holds Election Safety (paper, Figure 3) 254
+  holds Leader Append-Only (paper, Figure 3) 31
+  holds Log Matching (paper, Figure 3) 141
+  holds Leader Completeness (paper, Figure 3) 1
+  holds State Machine Safety (paper, Figure 3) 501
+
+## A pass says which properties it did not fully check
 
   $ scenario >s.json
-  $ raftsim run s.json --node ../build/tests/tick.so | sed -n '/properties were/,/^$/p'
-    9 of 17 properties were checked and held; --details lists them.
-    Never evaluated: leader_completeness.
-    Not evaluated, because it does not show its commit index: monotonic_commit.
-    Not evaluated, because it does not change its members: one_change_at_a_time.
-    Not evaluated, because it does not show its members:
-    configuration_matches_log.
-    Not evaluated, because it does not take snapshots: snapshot_of_committed,
-    snapshot_equals_replay.
-    Held in part (for its log; raftsim drops repeated commands): exactly_once.
-    Held in part (for its log; raftsim reads and answers): linearizability.
-  
+  $ raftsim run s.json --node ../build/tests/tick.so --rules | pick 'not checked|^Not tested|rules'
+  Leader Completeness not checked: no leader was elected after a commit
+  other properties 5 held, 2 held in part, 5 not checked
+  Not tested: its reads, its answers to clients and its state machine. raftsim
+  4 rules cannot be checked for this node; --details says why.
+  $ raftsim run s.json --no-checks | pick 'held|CHECKS'
+  CHECKS WERE OFF (--no-checks): nothing was verified.
+
+## Each fault and its end have a line
+
+  $ tell() {
+  >   scenario '"nodes": 4, "faults": [{"at": "500ms", '"$1"'}]' | raftsim run - | pick '^0.50[01] s' | cut -d' ' -f3-
+  > }
+  $ for fault in '"crash": "all"' '"pause": 2' '"isolate": [1, 2]' '"bridge": 1' '"mesh": [[1, 2]]' \
+  >   '"partition": [[1], [2, "clients"], [3, 4]]' '"cut": {"from": 1, "to": [2, 3]}' \
+  >   '"clog": {"from": 1, "to": "all", "both_ways": true}' '"link": {"from": "all", "to": "all", "drop": "5%", "delay": "9ms"}' \
+  >   '"disk": {"nodes": 2, "hangs": true}' '"clock": {"nodes": 2, "jump": "1ms", "rate": "-10%"}'; do
+  >   tell "$fault"', "for": "1ms"'
+  > done
+  nodes 1, 2, 3, 4 crash
+  nodes 1, 2, 3, 4 restart
+  node 2 pauses
+  node 2 resumes
+  nodes 1, 2 are isolated
+  the isolation of nodes 1, 2 ends
+  only node 1 reaches both halves of the network
+  the partition ends
+  only some pairs of nodes can communicate
+  the partition ends
+  the network splits: node 1 | node 2, clients | nodes 3, 4
+  the partition ends
+  messages from node 1 to nodes 2, 3 are cut off
+  the fault of messages from node 1 to nodes 2, 3 ends
+  messages between node 1 and nodes 2, 3, 4 are held up
+  the fault of messages between node 1 and nodes 2, 3, 4 ends
+  messages among nodes 1, 2, 3, 4: 5% lost, delay up to 9ms
+  the fault of messages among nodes 1, 2, 3, 4 ends
+  the disk of node 2 hangs
+  the disk fault of node 2 ends
+  the clock of node 2 jumps 1ms ahead and runs 10% slow
+  the clock fault of node 2 ends
+  $ for step in '"restart": [2, 3]' '"remove": [3, 4]' '"transfer": "any"' '"compact": 1' '"corrupt": 2'; do tell "$step"; done
+  nodes 2, 3 crash
+  nodes 2, 3 restart
+  an operator asks to remove nodes 3, 4
+  an operator asks to transfer leadership to any node
+  node 1 is asked for a snapshot
+  corruption targets the disk of node 2
+
+## A shortened timeline accounts for every leader
+
+  $ raftsim run test/churn >out; pick 'more events' <out
+  ... 63 more events, with 10 new leaders (-v prints all)
+  $ echo $(($(grep -c 'becomes leader' out) + $(pick -o '[0-9]+ new leader' <out | tr -dc 0-9))) elected
+  13 elected
+  $ raftsim run test/churn --details | pick -o '[0-9]+ elected'
+  13 elected
+  $ scenario '"nodes": 1' | raftsim run - | pick -o 'node . becomes.*'
+  node 1 becomes leader of term 1
+
+## A pass fits with many nodes, many warnings and long paths
+
+  $ long=$(printf 'folder-%s/' {1..30}); mkdir -p $long; cp ../build/tests/tick.so $long
+  $ scenario "\"faults\": [$(printf '{"at": "%sms", "crash": 1},' {300..600}) {\"at\": \"700ms\", \"restart\": 1}]" >$long/s.json
+  $ passes $long/s.json --node $long/tick.so --rules; pick '^/faults/1:|more lines|^AS' <out
+  /faults/1: the step "crash" had no effect: no node that it selected was up
+  ... and 99 more lines, which --details prints
+  AS EXPECTED (--node ...er-26/folder-27/folder-28/folder-29/folder-30//tick.so)
+  $ scenario '"nodes": 128, "workload": {"clients": 0}, "faults": [{"at": "1ms", "crash": "all", "for": "900ms"},
+  >   {"at": "910ms", "partition": ["a majority", "rest"]}]' >s.json
+  $ passes s.json; pick 'crash|splits' <out
+  0.001 s nodes 1 to 128 crash
+  0.910 s the network splits: 65 nodes | 63 nodes
+
+## Each shipped scenario fits (all)
+
+  $ slow
+  $ for file in ../scenarios/*.json ../scenarios/test/*.json; do passes $file --max-steps 20000; done
+
+## A printed command names a shipped scenario without its folder
+
+  $ unmet=(--set expect.commits_at_least=99999)
+  $ named() { "$@" 2>&1 | pick -o 'raftsim (run|explain) [^ ]*' | sort -u; :; }
+  $ named raftsim run test/churn "${unmet[@]}"
+  raftsim explain test/churn
+  raftsim run test/churn
+  $ named raftsim run test/churn "${unmet[@]}" --seeds 1..2
+  raftsim explain test/churn
+  raftsim run test/churn
+  $ named raftsim explain test/churn "${unmet[@]}" --json
+  raftsim run test/churn
+  $ named raftsim sweep test/churn "${unmet[@]}" --seeds 1..1 -j 1
+  raftsim explain raftsim-failures/churn-1.json
+  raftsim run test/churn
+
+The name is not used if it would mean a file of the user's.
+
+  $ mkdir test; scenario >test/churn.json
+  $ named raftsim run scenarios/test/churn.json "${unmet[@]}"
+  raftsim explain scenarios/test/churn.json
+  raftsim run scenarios/test/churn.json

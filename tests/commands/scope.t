@@ -77,7 +77,7 @@ that are off, and the features that the node lacks.
 
 ## With --rules, those that are off are named (all)
 
-  $ raftsim run writes.json --rules --node $python | paragraph 'are off'
+  $ raftsim run writes.json --rules --node $python --details | paragraph 'are off'
   25 of 59 rules are off for this node, 13 of them about safety (*). Because one step of the node may hold several events: told_by_leader*, voters_lead, steps_down_unheard, removed_leader_steps_down. Because a deadline of the node need not be an election timeout: heeds_leader*, timer_runs_on. Because raftsim cannot read the node's messages: higher_term_wins*, pre_votes_suffice, consistency_check*, appends_what_is_sent*, snapshot_by_term*, follower_asks*, read_confirmed*, pre_vote_for_newer_log, campaigns_when_told, snapshot_is_installed, transfer_is_carried_out, leader_replicates*, names_previous*, witness_follows, transfer_to_complete_log, durable_first*, acknowledges_match*, sends_what_is_missing. Because raftsim cannot tell whether the node acts on the vote that it shows: no_vote_in_new_term*.
   $ raftsim run writes.json --rules --node $template --json | pick -o '"rules_off":[^]]*]'
   "rules_off":[{"name":"commit_never_falls","kind":"safety","reason":"hides_commit"},{"name":"applies_committed","kind":"safety","reason":"hides_commit"}]
@@ -88,22 +88,22 @@ that are off, and the features that the node lacks.
 ## The messages of the run count for more than the declaration (all)
 
   $ declaring '"opaque_messages": true'
-  $ raftsim run writes.json --rules --node mine.py | paragraph 'are off'
+  $ raftsim run writes.json --rules --node mine.py --details | paragraph 'are off'
   2 of 59 rules are off for this node, 2 of them about safety (*). Because the node does not show its commit index: commit_never_falls*, applies_committed*.
 
 ## Missing features have the protocol's words (long)
 
-  $ raftsim run joint-needs-both --node $template --max-steps 10 | pick '^lacks'
+  $ raftsim run joint-needs-both --node $template --max-steps 10 --details | pick '^lacks'
   lacks members (required), joint (required), pre_vote (optional), check_quorum (optional)
   [1]
-  $ raftsim run witness-replacement --node $template --max-steps 10 | pick '^lacks'
+  $ raftsim run witness-replacement --node $template --max-steps 10 --details | pick '^lacks'
   lacks members (required), joint (required), pre_vote (optional), check_quorum (optional); witnesses (required), which a node of this kind cannot declare
   [1]
   $ raftsim run witness-replacement --node $template --max-steps 10 --json | pick -o '"lacks":[^]]*]'
   "lacks":["members","witnesses","joint_consensus"]
   [1]
   $ declaring '"offers": ["members"]'
-  $ raftsim run joint-needs-both --node mine.py --max-steps 10 | pick '^lacks'
+  $ raftsim run joint-needs-both --node mine.py --max-steps 10 --details | pick '^lacks'
   lacks members (required); joint (required), pre_vote (optional), check_quorum (optional), which a node of this kind cannot declare
   [1]
 

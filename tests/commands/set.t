@@ -153,9 +153,9 @@ The part of the scenario that a setting leads to, as a saved failure holds it.
   $ scenario '"raft": {"election_timeout": {"one_of": ["1s", [ "150ms",
   >   "160ms" ]]}}, "faults": [{"at": {"uniform": ["1ms", "9ms"]}, "pause": 1, "for": "1ms"}],
   >   "nemeses": [{"chance": 0, "every": {"one_of": ["1s"]}, "crash": 1}]' >drawn.json
-  $ raftsim run drawn.json --seed 2 --trace t | pick drew
+  $ raftsim run drawn.json --seed 2 --trace t --details | pick drew
   drew raft.election_timeout=150ms..160ms faults.0.at=2.619ms
-  $ raftsim run drawn.json --seed 1 --trace t | pick drew
+  $ raftsim run drawn.json --seed 1 --trace t --details | pick drew
   drew raft.election_timeout=1s faults.0.at=5.121ms
   $ pick '^#' <t
   # drawn.json, seed 1
@@ -164,7 +164,7 @@ The part of the scenario that a setting leads to, as a saved failure holds it.
   $ raftsim run drawn.json --seeds 1..2 --json | pick -o '"drawn":\{[^}]*\}'
   "drawn":{"raft.election_timeout":"1s","faults.0.at":"5.121ms"}
   "drawn":{"raft.election_timeout":["150ms","160ms"],"faults.0.at":"2.619ms"}
-  $ raftsim run good.json | grep -c drew
+  $ raftsim run good.json --details | grep -c drew
   0
   [1]
 

@@ -43,7 +43,7 @@ The topic `size`: large values, many waiting requests and a long lag.
 
   $ answers() {
   >   scenario '"workload": {"clients": 1, "stop_after": '$1'}' >s.json
-  >   raftsim run s.json | pick -o '[0-9]+ answered'
+  >   raftsim run s.json --details | pick -o '[0-9]+ answered'
   >   raftsim run s.json --json --brief | grep -c '"with_too_few_commands":true'
   > }
   $ answers 7; answers 1000

@@ -84,7 +84,8 @@ class Outages(Folder):
                 self.assertEqual(run["recoveries"], 1)
                 self.assertGreaterEqual(run["unrecovered"], 1)
                 self.assertEqual(run["unrecovered_us"], 8_000_000)
-                self.assertIn("not recovered after 8.0", self.raftsim("run", "s.json"))
+                summary = self.raftsim("run", "s.json", "--details")
+                self.assertIn("not recovered after 8.0", summary)
                 table = self.raftsim("compare", "s.json", "--node", "builtin")
                 self.assertRegex(table, "longest time.* not recovered after 8.000 s")
 

@@ -209,7 +209,7 @@ The distant node comes to lead after the end, so its links heal. This Raft never
   $ scenario '"duration": "3s", "raft": {"max_entries_per_message": 1, "max_inflight_messages": 1},
   >   "faults": [{"at": "0s", "expire_timer": 1}, {"at": "100ms", "disk": {"nodes": 3, "fsync": "100ms"}}],
   >   "expect": {"despite_faults": true, "progress_within": "2s"}' >behind.json
-  $ raftsim run behind.json | pick -o '^backlog|^AS EXPECTED'
+  $ raftsim run behind.json --details | pick -o '^backlog|^AS EXPECTED'
   backlog
   AS EXPECTED
 
@@ -239,7 +239,7 @@ The restart of all nodes finds the learner's disk corrupted. Before, each burst 
 
   $ scenario '"duration": "10ms", "faults": [{"at": "0s", "crash": "leader", "optional": true}],
   >   "expect": {"despite_faults": true, "progress_within": "never"}' >never.json
-  $ raftsim run never.json | pick -o '^virtual time [0-9.]*|no fault stayed|^AS EXPECTED'
+  $ raftsim run never.json --details | pick -o '^virtual time [0-9.]*|no fault stayed|^AS EXPECTED'
   virtual time 0.010000
   no fault stayed
   AS EXPECTED
@@ -261,7 +261,7 @@ The restart of all nodes finds the learner's disk corrupted. Before, each burst 
 
 ## A script that waits for progress has the time that a slow cluster needs
 
-  $ raftsim run test/large-values --set raft.max_inflight_messages=1 --set network.delay=30ms | pick -o '[0-9]+ crashes'
+  $ raftsim run test/large-values --set raft.max_inflight_messages=1 --set network.delay=30ms --details | pick -o '[0-9]+ crashes'
   6 crashes
 
 Without a check of progress, the report says why the step never happened.
@@ -309,5 +309,5 @@ Node 1 makes node 4 a voter while it is cut off. The next leader gives node 4 a 
 
   $ scenario '"nodes": 1, "duration": "1s", "expect": {"despite_faults": true, "progress_within": "60s"},
   >   "faults": [{"at": "500ms", "remove": 1, "optional": true}, {"after": "0s", "crash": 1, "optional": true}]' >rejected.json
-  $ raftsim run rejected.json | pick -o 'virtual time *[0-9]*' | squeeze
+  $ raftsim run rejected.json --details | pick -o 'virtual time *[0-9]*' | squeeze
   virtual time 1

@@ -71,7 +71,7 @@ in Go depended on the length of the program's path, so this case gives that path
   $ hashes etcd-with-client 2 || true # A known defect may fail the run.
   2 verdict:* hash:* (glob)
   $ scenario '"workload": {"clients": 0}' >calm.json
-  $ calm() { RAFTSIM_PRINTS=1 raftsim run calm.json --portable --set expect.progress_within=1s --node "$1" >told 2>&1; }
+  $ calm() { RAFTSIM_PRINTS=1 raftsim run calm.json --details --portable --set expect.progress_within=1s --node "$1" >told 2>&1; }
   $ calm etcd-with-client; pick -o 'made revision|printed no line' <told | uniq
   made revision
   $ sed 's/data-dir: data/&\\nquota-backend-bytes: 1/' ../tools/nodes/servers/etcd-with-client.json >full.json

@@ -225,7 +225,7 @@ class Causes(unittest.TestCase):
         for command in ("run", "explain"):
             done = subprocess.run([RAFTSIM, command, "stale-lease.json"], cwd=self.folder,
                                   capture_output=True, text=True, check=False)
-            self.assertIn(f"\n  {headline}\n", done.stdout)
+            self.assertIn(headline, map(str.strip, done.stdout.splitlines()))
         self.assertEqual(self.texts(".operation.first .bar"), ["read v1 = a"])
         self.assertIn("wrote v2", " ".join(self.texts(".operation")))
         self.assertIn("trusts its lease", self.texts(".card.cause h2")[0])

@@ -73,6 +73,41 @@ char *shipped_find(const char *operand)
     return path != NULL ? path : sim_strdup(operand);
 }
 
+/* Returns the operand, or frees it and returns NULL if it means another file,
+ * such as one of the user's with the same name. */
+static char *operand_if_same(char *operand, const char *path)
+{
+    char *found = shipped_find(operand);
+    bool is_same = strcmp(found, path) == 0;
+    free(found);
+    if (!is_same) {
+        free(operand);
+        return NULL;
+    }
+    return operand;
+}
+
+char *shipped_operand(const char *path)
+{
+    if (path[0] != '/' || strstr(path, folder_name) == NULL) {
+        return sim_strdup(path);
+    }
+    char *folder = shipped_folder();
+    size_t size = strlen(folder);
+    char *operand = NULL;
+    if (strncmp(path, folder, size) == 0 && path[size] == '/') {
+        const char *below = path + size + 1;
+        operand = operand_if_same(
+            sim_format("%.*s", (int)strcspn(below, "."), below), path);
+        if (operand == NULL) {
+            operand =
+                operand_if_same(sim_format("%s/%s", folder_name, below), path);
+        }
+    }
+    free(folder);
+    return operand != NULL ? operand : sim_strdup(path);
+}
+
 struct strvec shipped_names(void)
 {
     struct strvec names;

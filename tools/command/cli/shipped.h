@@ -21,6 +21,11 @@ char *shipped_folder(void);
  * is missing is an error, and is not replaced by a shipped one. */
 char *shipped_find(const char *operand);
 
+/* Returns an operand for `path` that also works on another machine, to be
+ * freed: "test/churn" for the path that shipped_find() gives for that name. Any
+ * other path is returned as it is. */
+char *shipped_operand(const char *path);
+
 /* Returns the sorted names of the scenarios outside subfolders, to be freed. */
 struct strvec shipped_names(void);
 

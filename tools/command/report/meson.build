@@ -1,6 +1,7 @@
 command_sources += files(
   'explain_json.c',
   'failure_list.c',
+  'fault_text.c',
   'features.c',
   'field_rows.c',
   'files.c',
@@ -17,8 +18,10 @@ command_sources += files(
   'report_json.c',
   'report_metrics.c',
   'report_properties.c',
+  'report_screen.c',
   'result_json.c',
   'run_counts.c',
   'samples_json.c',
   'scope.c',
+  'timeline.c',
 )

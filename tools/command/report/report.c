@@ -12,6 +12,7 @@
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/screenful.h"
+#include "tools/command/cli/shipped.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failure.h"
@@ -19,6 +20,7 @@
 #include "tools/command/program/program.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/remark_counts.h"
+#include "tools/command/report/report_screen.h"
 
 /* Returns the exit code of the run itself. */
 static enum exit_code code_of_run(const struct report *report)
@@ -57,8 +59,7 @@ enum exit_code report_exit_code(const struct report *report)
                                   : code;
 }
 
-/* Prints each coverage point, and how often the run reached it, on request. */
-static void print_coverage(FILE *out, const struct report *report)
+void report_print_coverage(const struct report *report, FILE *out)
 {
     const struct sim_result *result = &report->outcome->result;
     if (!report->options->situations || !report->options->simulation.checks) {
@@ -96,17 +97,24 @@ void report_print_obstacle(const char *obstacle, FILE *out)
     print_obstacle(out, obstacle, terminal_width(out));
 }
 
-/* Names a violation or a broken contract in one line. */
-static void print_headline(FILE *out, const struct report *report)
+/* Returns one line that names a violation or a broken contract, or NULL. */
+static const char *headline_of(const struct sim_result *result)
 {
-    const struct sim_result *result = &report->outcome->result;
-    if (result->violated || result->verdict == SIM_VERDICT_CONTRACT) {
-        fputs("\n  ", out);
-        terminal_print(
-            out, TERMINAL_BAD,
-            result->headline[0] != '\0'
-                ? sim_result_headline(result)
-                : "The contract between node and simulator was broken");
+    if (!result->violated && result->verdict != SIM_VERDICT_CONTRACT) {
+        return NULL;
+    }
+    return result->headline[0] != '\0'
+               ? sim_result_headline(result)
+               : "The contract between node and simulator was broken";
+}
+
+static void print_headline(FILE *out, const struct report *report,
+                           const char *before)
+{
+    const char *headline = headline_of(&report->outcome->result);
+    if (headline != NULL) {
+        fputs(before, out);
+        terminal_print(out, TERMINAL_BAD, headline);
         fputc('\n', out);
     }
 }
@@ -208,7 +216,10 @@ static void print_reasons(FILE *out, const struct report *report,
         terminal_wrap(out, result->contract, 4, width);
     }
     if (result->violated) {
-        fprintf(out, "  In step %" PRIu64 ":\n", result->violation.step);
+        fprintf(out,
+                "  Detected in step %" PRIu64
+                " (the step that caused it can be earlier):\n",
+                result->violation.step);
         terminal_wrap(out, result->violation.text, 4, width);
         print_obstacle(out, outcome->obstacles[SIM_OBSTACLE_TO_PROGRESS],
                        width);
@@ -338,7 +349,7 @@ void report_print_short(const struct report *report, FILE *out)
             report->outcome->result.seed, text);
 }
 
-static void print_verdict(FILE *out, const struct report *report)
+void report_print_verdict(const struct report *report, FILE *out)
 {
     const struct sim_result *result = &report->outcome->result;
     fputc('\n', out);
@@ -446,16 +457,15 @@ static void print_notes(FILE *out, const struct report *report)
 
 static void print_title(FILE *out, const struct report *report)
 {
-    terminal_print(out, TERMINAL_TITLE, input_name(report->path));
+    char *operand = shipped_operand(report->path);
+    terminal_print(out, TERMINAL_TITLE, input_name(operand));
+    free(operand);
     fprintf(out, ", seed %" PRIu64, report->outcome->result.seed);
     implementation_end_line(report->options->node, NULL, out);
 }
 
-/* Prints the verdict, and the commands that follow it. */
-static void print_ending(FILE *out, const struct report *report)
+void report_print_commands(const struct report *report, FILE *out)
 {
-    print_verdict(out, report);
-    report_end_verdict(report->options, out);
     if (report_exit_code(report) != EXIT_AS_EXPECTED) {
         const char *input = report->reads_stream ? " with the same input" : "";
         fprintf(out, "To reproduce it%s: %s\n", input, report->repro_command);
@@ -467,6 +477,13 @@ static void print_ending(FILE *out, const struct report *report)
     if (report->saved_path != NULL) {
         fprintf(out, "Saved in: %s\n", report->saved_path);
     }
+}
+
+static void print_ending(FILE *out, const struct report *report)
+{
+    report_print_verdict(report, out);
+    report_end_verdict(report->options, out);
+    report_print_commands(report, out);
 }
 
 static void print_guesses(FILE *out, const struct report *report)
@@ -491,7 +508,7 @@ static void print_summary(FILE *out, const struct report *report)
         report_print_metrics(report, out);
         report_print_properties(report, out);
     }
-    print_coverage(out, report);
+    report_print_coverage(report, out);
     print_last_steps(out, report);
     if (!report->is_quiet || report_fails_strict(report)) {
         report_print_remarks(report->remarks, out);
@@ -499,7 +516,7 @@ static void print_summary(FILE *out, const struct report *report)
     print_guesses(out, report);
 
     /* These come last, so that they stay in sight. */
-    print_headline(out, report);
+    print_headline(out, report, "\n  ");
     print_reasons(out, report, terminal_width(out));
     print_notes(out, report);
 }
@@ -542,7 +559,7 @@ static unsigned rows_for_failure(const struct report *report, unsigned width)
     struct output_capture frame;
     output_capture_begin(&frame);
     print_title(frame.file, report);
-    print_headline(frame.file, report);
+    print_headline(frame.file, report, "");
     fputs("\n\n", frame.file); /* The advice on -v takes two rows. */
     print_ending(frame.file, report);
     char *text = output_capture_end(&frame);
@@ -552,34 +569,41 @@ static unsigned rows_for_failure(const struct report *report, unsigned width)
                                                      : MIN_FAILURE_ROWS;
 }
 
+/* The finding comes first, and the scenario and its seed follow it. */
 static void print_failure(FILE *out, const struct report *report)
 {
     unsigned width = terminal_width(out);
-    char *text = describe_failure(report, width);
+    char *description = describe_failure(report, width);
+    const char *text = description + strspn(description, "\n");
     size_t size =
         screenful_prefix(text, width, rows_for_failure(report, width));
     unsigned n_left_out = screenful_rows(text + size, width);
 
-    print_coverage(out, report);
-    print_headline(out, report);
+    print_headline(out, report, "");
     fwrite(text, 1, size, out);
     if (n_left_out > 0) {
         fprintf(out, "  ... and %s", sim_count(n_left_out, "more line").text);
     }
+    fputc('\n', out);
+    print_title(out, report);
     if (n_left_out > 0 || !report->is_quiet) {
-        fputs("\n  --details prints the whole summary, and -v the trace too.\n",
+        fputs("  --details prints the whole summary, and -v the trace too.\n",
               out);
     }
-    free(text);
+    report_print_coverage(report, out);
+    print_ending(out, report);
+    free(description);
 }
 
 void report_print(const struct report *report, FILE *out)
 {
-    print_title(out, report);
     if (report->is_short && has_failed(report)) {
         print_failure(out, report);
+    } else if (report->timeline != NULL) {
+        report_print_pass(report, out);
     } else {
+        print_title(out, report);
         print_summary(out, report);
+        print_ending(out, report);
     }
-    print_ending(out, report);
 }

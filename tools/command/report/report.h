@@ -13,6 +13,7 @@ struct failure;
 struct lines;
 struct replay;
 struct sim_json_writer;
+struct timeline;
 
 /* The size of the text of report_problem(). */
 #define REPORT_PROBLEM_SIZE 512u
@@ -46,12 +47,13 @@ struct report {
     const struct lines *line_coverage; /* Source lines that ran, or NULL. */
     const struct program_cost *cost;   /* Where its time went, or NULL. */
     const struct diagnosis *diagnosis; /* That of --identify or --diagnose. */
+    struct timeline *timeline; /* That of a short report that is not quiet. */
     bool continues; /* The run is made again, past the check that it failed. */
     const char *continues_at; /* Only at this kind of message, unless NULL. */
     bool strict;              /* --strict: remarks make the run fail. */
     bool is_quiet;   /* Only the failure and the verdict are printed. */
     bool is_allowed; /* The run failed, and --allow waives that. */
-    bool is_short;   /* A failure fits on a screen, and a pass has no table. */
+    bool is_short;   /* The report fits on a screen. */
 };
 
 /* Returns the command's exit code for this run, with --strict and --allow. */

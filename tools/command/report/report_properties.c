@@ -3,13 +3,19 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/memory.h"
 #include "sim/check/checker.h"
 #include "sim/check/survivable.h"
 #include "sim/node/traits.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/report/report.h"
+#include "tools/command/report/report_screen.h"
 #include "tools/command/report/scope.h"
+
+static bool is_violated(const struct sim_result *result,
+                        enum sim_property property)
+{
+    return (result->violated && result->violation.property == property) ||
+           sim_survivable_has_property(result->survived, property);
+}
 
 static void print_property(FILE *out, const struct report *report,
                            enum sim_property property)
@@ -19,9 +25,7 @@ static void print_property(FILE *out, const struct report *report,
         sim_property_hidden(property, report->options->simulation.node_type);
     const char *limit =
         scope_limit(property, report->options->simulation.node_type, result);
-    bool violated =
-        (result->violated && result->violation.property == property) ||
-        sim_survivable_has_property(result->survived, property);
+    bool violated = is_violated(result, property);
     uint64_t evaluated = sim_result_evaluated(result, property);
     fputs("    ", out);
     if (violated) {
@@ -68,17 +72,24 @@ static void print_paragraph(FILE *out, struct sim_text *text)
     free(text->bytes);
 }
 
-static void print_scope(FILE *out, const struct report *report)
+void report_print_scope(const struct report *report, FILE *out)
 {
     const struct sim_node_type *type = report->options->simulation.node_type;
     struct scope scope = scope_of_run(type, &report->outcome->result);
     struct sim_text untested = {0};
     struct sim_text rules = {0};
-    /* If only reads were untested, the line "clients" has already said so. */
+    /* If only reads were untested, the line "clients" of --details says so. */
     if (scope.untested != SCOPE_READS) {
         scope_add_untested(&untested, &scope);
     }
-    if (report->scenario->expect.keeps_rules) {
+    uint32_t n_off = report->scenario->expect.keeps_rules
+                         ? scope_count_rules_off(&scope, false)
+                         : 0;
+    if (n_off > 0 && report->is_short) {
+        sim_text_add(&rules,
+                     "%s cannot be checked for this node; --details says why.",
+                     sim_count(n_off, "rule").text);
+    } else if (n_off > 0) {
         scope_add_rules_off(&rules, &scope);
     }
     print_paragraph(out, &untested);
@@ -95,88 +106,128 @@ static void print_table(FILE *out, const struct report *report)
     }
 }
 
-/* Returns why the property does not simply hold, to be freed, or NULL. */
-static char *caveat_of(const struct report *report, enum sim_property property)
+/* Prints a warning if nothing was checked, and returns whether it did. */
+static bool warn_of_no_checks(FILE *out, const struct report *report)
 {
-    const struct sim_result *result = &report->outcome->result;
-    const struct sim_node_type *type = report->options->simulation.node_type;
-    const char *hidden = sim_property_hidden(property, type);
-    const char *limit = scope_limit(property, type, result);
-    if (result->violated && result->violation.property == property) {
-        return sim_strdup("Violated");
+    if (report->options->simulation.checks) {
+        return false;
     }
-    if (sim_survivable_has_property(result->survived, property)) {
-        return sim_strdup("Violated, but the run went on");
-    }
-    if (hidden != NULL) {
-        return sim_format("Not evaluated, because %s", hidden);
-    }
-    if (sim_result_evaluated(result, property) == 0) {
-        return sim_strdup("Never evaluated");
-    }
-    return limit != NULL ? sim_format("Held in part (%s)", limit) : NULL;
-}
-
-/* Prints the caveat of property `first`, and the names of all properties that
- * share it. It frees their caveats, and sets them to NULL. */
-static void print_caveat(FILE *out, char **caveats, unsigned first)
-{
-    struct sim_text text = {0};
-    char *caveat = sim_strdup(caveats[first]);
-    sim_text_put(&text, caveat);
-    for (unsigned i = first; i < sim_property_count(); i++) {
-        if (caveats[i] != NULL && strcmp(caveats[i], caveat) == 0) {
-            sim_text_add(&text, "%s %s", i == first ? ":" : ",",
-                         sim_property_name((enum sim_property)i));
-            free(caveats[i]);
-            caveats[i] = NULL;
-        }
-    }
-    sim_text_put(&text, ".");
-    terminal_wrap(out, text.bytes, 2, terminal_width(out));
-    free(text.bytes);
-    free(caveat);
-}
-
-/* Counts the properties that hold, and names only the others. */
-static void print_digest(FILE *out, const struct report *report)
-{
-    char **caveats = sim_calloc(sim_property_count(), sizeof *caveats);
-    unsigned n_listed = 0;
-    unsigned n_held = 0;
-    for (unsigned i = 0; i < sim_property_count(); i++) {
-        if (report_has_property(report, (enum sim_property)i)) {
-            caveats[i] = caveat_of(report, (enum sim_property)i);
-            n_listed++;
-            n_held += caveats[i] == NULL ? 1 : 0;
-        }
-    }
-
-    fprintf(out,
-            "\n  %u of %u properties were checked and held; --details lists "
-            "them.\n",
-            n_held, n_listed);
-    for (unsigned i = 0; i < sim_property_count(); i++) {
-        if (caveats[i] != NULL) {
-            print_caveat(out, caveats, i);
-        }
-    }
-    free(caveats);
+    fputs("\n  ", out);
+    terminal_print(out, TERMINAL_CAUTION,
+                   "CHECKS WERE OFF (--no-checks): nothing was verified.");
+    fputc('\n', out);
+    return true;
 }
 
 void report_print_properties(const struct report *report, FILE *out)
 {
-    if (!report->options->simulation.checks) {
-        fputs("\n  ", out);
-        terminal_print(out, TERMINAL_CAUTION,
-                       "CHECKS WERE OFF (--no-checks): nothing was verified.");
-        fputc('\n', out);
+    if (!warn_of_no_checks(out, report)) {
+        print_table(out, report);
+        report_print_scope(report, out);
+    }
+}
+
+/* --- the properties on one screen ----------------------------------------- */
+
+enum standing { HELD, HELD_IN_PART, VIOLATED, NOT_CHECKED, N_STANDINGS };
+
+static const struct {
+    const char *words;
+    enum terminal_style style;
+} standings[N_STANDINGS] = {
+    [HELD] = {"held", TERMINAL_GOOD},
+    [HELD_IN_PART] = {"held in part", TERMINAL_CAUTION},
+    [VIOLATED] = {"violated", TERMINAL_BAD},
+    [NOT_CHECKED] = {"not checked", TERMINAL_CAUTION},
+};
+
+/* The properties of the paper's Figure 3, and why a run may not check them. */
+static const struct {
+    const char *name, *why_unchecked;
+} main_properties[] = {
+    [SIM_ELECTION_SAFETY] = {"Election Safety", "no leader was seen"},
+    [SIM_LEADER_APPEND_ONLY] = {"Leader Append-Only",
+                                "no leader was seen to change its log"},
+    [SIM_LOG_MATCHING] = {"Log Matching", "no new entry was seen"},
+    [SIM_LEADER_COMPLETENESS] = {"Leader Completeness",
+                                 "no leader was elected after a commit"},
+    [SIM_STATE_MACHINE_SAFETY] = {"State Machine Safety",
+                                  "no entry was applied"},
+};
+
+#define N_MAIN_PROPERTIES (sizeof main_properties / sizeof *main_properties)
+
+static enum standing standing_of(const struct report *report,
+                                 enum sim_property property)
+{
+    const struct sim_result *result = &report->outcome->result;
+    const struct sim_node_type *type = report->options->simulation.node_type;
+    if (is_violated(result, property)) {
+        return VIOLATED;
+    }
+    if (sim_property_hidden(property, type) != NULL ||
+        sim_result_evaluated(result, property) == 0) {
+        return NOT_CHECKED;
+    }
+    return scope_limit(property, type, result) != NULL ? HELD_IN_PART : HELD;
+}
+
+static void print_main_property(FILE *out, const struct report *report,
+                                enum sim_property property)
+{
+    const struct sim_result *result = &report->outcome->result;
+    const struct sim_node_type *type = report->options->simulation.node_type;
+    const char *hidden = sim_property_hidden(property, type);
+    uint64_t checks = sim_result_evaluated(result, property);
+    enum standing standing = standing_of(report, property);
+    struct sim_text text = {0};
+    sim_text_put(&text, standings[standing].words);
+    if (standing == NOT_CHECKED) {
+        sim_text_add(&text, ": %s",
+                     hidden != NULL ? hidden
+                                    : main_properties[property].why_unchecked);
+    } else if (standing != VIOLATED) {
+        sim_text_add(&text, ", checked %s time%s",
+                     report_with_commas(checks).text, checks == 1 ? "" : "s");
+    }
+    if (standing == HELD_IN_PART) {
+        sim_text_add(&text, " (%s)", scope_limit(property, type, result));
+    }
+
+    fprintf(out, "  %-*s", REPORT_LABEL_WIDTH, main_properties[property].name);
+    terminal_hang(out, standings[standing].style, text.bytes,
+                  2 + REPORT_LABEL_WIDTH, terminal_width(out));
+    free(text.bytes);
+}
+
+static void print_other_properties(FILE *out, const struct report *report)
+{
+    unsigned counts[N_STANDINGS] = {0};
+    for (unsigned i = N_MAIN_PROPERTIES; i < sim_property_count(); i++) {
+        if (report_has_property(report, (enum sim_property)i)) {
+            counts[standing_of(report, (enum sim_property)i)]++;
+        }
+    }
+
+    const char *before = "";
+    fprintf(out, "  %-*s", REPORT_LABEL_WIDTH, "other properties");
+    for (unsigned i = 0; i < N_STANDINGS; i++) {
+        if (counts[i] > 0) {
+            fprintf(out, "%s%u %s", before, counts[i], standings[i].words);
+            before = ", ";
+        }
+    }
+    fputc('\n', out);
+}
+
+void report_print_main_properties(const struct report *report, FILE *out)
+{
+    if (warn_of_no_checks(out, report)) {
         return;
     }
-    if (report->is_short) {
-        print_digest(out, report);
-    } else {
-        print_table(out, report);
+    fputc('\n', out);
+    for (unsigned i = 0; i < N_MAIN_PROPERTIES; i++) {
+        print_main_property(out, report, (enum sim_property)i);
     }
-    print_scope(out, report);
+    print_other_properties(out, report);
 }

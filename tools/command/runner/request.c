@@ -19,6 +19,7 @@
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/scenario_files.h"
+#include "tools/command/cli/shipped.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/cli/text_file.h"
 #include "tools/command/compose/compose.h"
@@ -679,7 +680,9 @@ char *run_request_command(const struct run_request *request,
 {
     struct strvec options = {0};
     struct sim_text line = {0};
-    char *start = quoting_command(program, command, path);
+    char *operand = path != NULL ? shipped_operand(path) : NULL;
+    char *start = quoting_command(program, command, operand);
+    free(operand);
     sim_text_put(&line, start);
     free(start);
     add_options(request, command, FORWARD_TO_REPRO, &options);

@@ -10,6 +10,7 @@
 
 #include "sim/base/text.h"
 #include "sim/run/records.h"
+#include "sim/trace/listener.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/guard/guard.h"
 #include "tools/command/guard/prints.h"
@@ -285,6 +286,7 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
     if (options->samples != NULL) {
         sim_simulation_sample(simulation, options->samples);
     }
+    sim_simulation_listen(simulation, options->listener);
     program_follow(live.options.node_type, simulation);
     bool is_program = program_is_type(live.options.node_type);
     death_watch_steps(simulation);
@@ -322,6 +324,7 @@ bool runner_run_twice(const struct sim_scenario *scenario,
     struct sim_double_check *check =
         sim_double_check_new(scenario, &live.options);
     struct sim_simulation *first = sim_double_check_first(check);
+    sim_simulation_listen(first, options->listener);
     program_follow(live.options.node_type, first);
     while (
         live_run_goes_on(&live, sim_double_check_advance(check, SLICE_STEPS))) {

@@ -44,6 +44,7 @@ struct runner_options {
     struct sim_samples *samples; /* Gets measured waits, unless run twice. */
     struct tail *tail; /* Gets the last steps, for runner_last_steps(). */
     struct runner_inspector *inspector; /* Called by runner_explain(). */
+    struct sim_listener *listener;      /* Gets the faults and the leaders. */
 };
 
 struct runner_outcome {

@@ -53,9 +53,9 @@ static const struct option_row options[] = {
              "For many seeds, use 'raftsim sweep --junit'."},
     {.name = "details",
      OPTION_FIELD(struct run, details),
-     .help = "Print the whole summary: the table of properties and, after a "
-             "failure, the metrics and the last steps. Unlike --verbose, it "
-             "prints no trace."},
+     .help = "Print the whole summary: the metrics, the table of all "
+             "properties and, after a failure, the last steps. Unlike "
+             "--verbose, it prints no trace."},
     {.name = "situations",
      OPTION_FIELD(struct run, runner.situations),
      .help = "List every coverage point in the summary, with the number of "
@@ -322,6 +322,8 @@ static enum exit_code cmd_run(const struct command_line *line)
     duplicates_clear(&run->duplicates);
     free(run->origin_warnings.bytes);
     strvec_free(&run->guesses);
+    strvec_free(&run->paths);
+    strvec_free(&run->operands);
     strvec_free(&files);
     return code;
 }

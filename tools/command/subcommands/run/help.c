@@ -4,9 +4,10 @@
 static const struct help_line description[] = {
     {NULL,
      "Runs each FILE ('-' is standard input, a folder stands for the *.json "
-     "files in it) to its end and prints a summary: "
-     "what happened, which properties were checked, a hash over every "
-     "step, and whether the run met the scenario's expectations."},
+     "files in it) to its end and prints one screen: the faults and leaders "
+     "with their simulated times, how often each of the paper's five "
+     "properties was checked, a hash over every step, and whether the run met "
+     "the scenario's expectations."},
     {NULL,
      "The first violation of a property ends a run. A failed run prints one "
      "screen: what went wrong, where, and the commands that reproduce and "
@@ -20,8 +21,7 @@ static const struct help_line description[] = {
     {NULL,
      "A property that was never evaluated is marked as such, because the run "
      "did not confirm it. A run that reached few coverage points (split votes, "
-     "log conflicts, crashes in between) proves little, so the summary says "
-     "how "
+     "log conflicts, crashes in between) proves little, so --details says how "
      "many it reached."},
     {NULL,
      "What had no effect is listed as well: steps that changed nothing, "
@@ -73,7 +73,7 @@ static const struct help_line waits[] = {
 };
 
 static const struct help_line json[] = {
-    {NULL, "Most fields are named after the lines of the summary. These are "
+    {NULL, "Most fields are named after the lines of --details. These are "
            "not:"},
     {"node, substituted", "--node or 'builtin'; each substituted library"},
     {"guesses", "what was assumed about a program, as after 'Remark:'"},

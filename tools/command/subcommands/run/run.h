@@ -45,6 +45,7 @@ struct run {
     bool needs_same_input;   /* Whether those commands read a piped scenario. */
     struct sim_text origin_warnings; /* Warnings on shrunk scenarios. */
     struct strvec guesses;           /* What raftsim assumed about the Raft. */
+    struct strvec paths, operands;   /* Scenarios, and names for commands. */
     struct runner_options runner;    /* Options of the simulation itself. */
 };
 

@@ -4,17 +4,21 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/base/remarks.h"
 #include "sim/base/text.h"
 #include "sim/check/checks.h"
 #include "sim/check/survivable.h"
+#include "sim/node.h"
 #include "sim/run/double_check.h"
 #include "sim/run/samples.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/scenario_files.h"
+#include "tools/command/cli/shipped.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/artifact.h"
@@ -27,6 +31,7 @@
 #include "tools/command/program/program.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/origin.h"
+#include "tools/command/report/timeline.h"
 #include "tools/command/runner/draws.h"
 #include "tools/command/runner/runner.h"
 #include "tools/command/runner/tail.h"
@@ -95,6 +100,12 @@ static void print_doubt(const struct report *report)
     }
 }
 
+static bool is_on_one_screen(const struct run *run)
+{
+    return !run->request.json && !run->many_seeds && !run->details &&
+           !run->request.verbose;
+}
+
 /* A `surplus` failure is one of too many equal ones; only JSON prints it. */
 static void print_report(struct run *run, const struct report *report,
                          bool surplus)
@@ -123,7 +134,7 @@ static void print_report(struct run *run, const struct report *report,
                                           report->path, report->scenario);
         noted.origin_warning = origin;
         noted.is_quiet = run->request.quiet;
-        noted.is_short = !run->details && !run->request.verbose;
+        noted.is_short = is_on_one_screen(run);
         report_print(&noted, stdout);
         free(origin);
     }
@@ -167,6 +178,20 @@ static char *save_failure(struct run *run, const char *path,
     return saved_path;
 }
 
+/* Returns shipped_operand(). It asks the file system once for each scenario,
+ * and not for each seed. */
+static const char *operand_of(struct run *run, const char *path)
+{
+    for (size_t i = 0; i < run->paths.count; i++) {
+        if (strcmp(run->paths.items[i], path) == 0) {
+            return run->operands.items[i];
+        }
+    }
+    strvec_add(&run->paths, "%s", path);
+    strvec_take(&run->operands, shipped_operand(path));
+    return run->operands.items[run->operands.count - 1];
+}
+
 /* Prints the report with the commands that repeat the run. They use the saved
  * file if the scenario came from a stream and cannot be read again. */
 static void print_with_commands(struct run *run, struct report *report,
@@ -182,10 +207,10 @@ static void print_with_commands(struct run *run, struct report *report,
         struct run_request single =
             run_request_single(&run->request, run->runner.simulation.seed,
                                report->difference != NULL);
-        repeat =
-            run_request_command(&single, run->program, "run", report->path);
+        const char *operand = operand_of(run, report->path);
+        repeat = run_request_command(&single, run->program, "run", operand);
         explain =
-            run_request_command(&single, run->program, "explain", report->path);
+            run_request_command(&single, run->program, "explain", operand);
         report->reads_stream = is_stream;
     }
     if (report_fails_strict(report)) {
@@ -216,9 +241,15 @@ static void make_run(const struct run *run, struct report *report,
     uint64_t seed = run->runner.simulation.seed;
     report->twice = run_request_is_twice(&run->request, seed);
     outcome->blame = (struct sim_blame){.rule = NULL};
+    struct runner_options options = run->runner;
+    if (is_on_one_screen(run) && !run->request.quiet) {
+        report->timeline = timeline_new(report->scenario->nodes);
+        options.listener = timeline_listener(report->timeline);
+    }
+
     if (!report->twice) {
-        runner_run(report->scenario, &run->runner, bar, outcome);
-    } else if (runner_run_twice(report->scenario, &run->runner, bar, outcome,
+        runner_run(report->scenario, &options, bar, outcome);
+    } else if (runner_run_twice(report->scenario, &options, bar, outcome,
                                 difference)) {
         report->differs = true;
         report->difference = difference;
@@ -407,6 +438,7 @@ static enum exit_code run_once(struct run *run, const char *path,
         report_write_error(run, run->request.trace, outcome.trace_error);
         sim_remarks_clear(&remarks);
         sim_samples_clear(&samples);
+        free(report.timeline);
         return EXIT_BAD_INPUT;
     }
     regression_remark(scenario, &run->runner, &outcome.result, &remarks);
@@ -423,6 +455,7 @@ static enum exit_code run_once(struct run *run, const char *path,
         free(last_steps);
         sim_remarks_clear(&remarks);
         sim_samples_clear(&samples);
+        free(report.timeline);
         sim_difference_clear(&difference);
         return EXIT_BAD_INPUT;
     }
@@ -460,6 +493,7 @@ static enum exit_code run_once(struct run *run, const char *path,
     free(last_steps);
     sim_remarks_clear(&remarks);
     sim_samples_clear(&samples);
+    free(report.timeline);
     lines_clear(&lines);
     if (run->junit != NULL) {
         implementation_join_guesses(&run->guesses,

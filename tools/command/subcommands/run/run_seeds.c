@@ -10,6 +10,7 @@
 #include "sim/scenario/scenario.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/seeds.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/runner/runner.h"
 #include "tools/command/subcommands/run/run.h"
@@ -375,6 +376,8 @@ static enum exit_code run_batch(const struct run *options, char *request)
     enum exit_code code = run_seeds(&run, (const char *[]){file}, 1);
     duplicates_clear(&run.duplicates);
     free(run.origin_warnings.bytes);
+    strvec_free(&run.paths);
+    strvec_free(&run.operands);
     return run.state->io_failed ? EXIT_BAD_INPUT : code;
 }
 

@@ -1,0 +1,289 @@
+/* Prints a run that has not failed on one screen: its timeline, the properties,
+ * its warnings and the verdict. The warnings get their rows first, then the
+ * timeline, and the scenario's description gets what is left. */
+#include "tools/command/report/report_screen.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/numbers.h"
+#include "sim/base/remarks.h"
+#include "sim/faults/asks.h"
+#include "sim/node/traits.h"
+#include "sim/simulation.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/output.h"
+#include "tools/command/cli/screenful.h"
+#include "tools/command/cli/shipped.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/load/node.h"
+#include "tools/command/program/program.h"
+#include "tools/command/report/implementation.h"
+#include "tools/command/report/timeline.h"
+
+#define COLUMNS 80u
+
+/* A shortened name keeps at least this many bytes. */
+#define MIN_NAME_SIZE 16u
+
+/* The warnings get this many rows even if long commands fill the screen. */
+#define MIN_WARNING_ROWS 3u
+
+typedef void printer(const struct report *report, FILE *out);
+
+/* Returns what `print` prints, to be freed. */
+static char *text_of(printer *print, const struct report *report)
+{
+    struct output_capture capture;
+    output_capture_begin(&capture);
+    print(report, capture.file);
+    return output_capture_end(&capture);
+}
+
+static unsigned rows_of(printer *print, const struct report *report)
+{
+    char *text = text_of(print, report);
+    unsigned rows = screenful_rows(text, COLUMNS);
+    free(text);
+    return rows;
+}
+
+/* Returns the name, to be freed. If it does not fit beside `taken` columns,
+ * "..." replaces its beginning. */
+static char *shorten(const char *name, size_t taken)
+{
+    size_t room = COLUMNS - sim_min(taken, COLUMNS - MIN_NAME_SIZE);
+    if (strlen(name) <= room) {
+        return sim_strdup(name);
+    }
+    const char *rest = name + strlen(name) - (room - strlen("..."));
+    while (((unsigned char)*rest & 0xc0u) == 0x80u) {
+        rest++;
+    }
+    return sim_format("...%s", rest);
+}
+
+/* It names the Raft only if there is room, because the verdict does so too. */
+static void print_title(const struct report *report, FILE *out)
+{
+    struct sim_phrase seed =
+        sim_phrase(", seed %" PRIu64, report->outcome->result.seed);
+    char *operand = shipped_operand(report->path);
+    char *name = shorten(input_name(operand), strlen(seed.text));
+    char *raft = implementation_describe(report->options->node, NULL);
+    terminal_print(out, TERMINAL_TITLE, name);
+    fputs(seed.text, out);
+    if (strlen(name) + strlen(seed.text) + strlen(" ()") + strlen(raft) <=
+        COLUMNS) {
+        fprintf(out, " (%s)", raft);
+    }
+    fputc('\n', out);
+    free(raft);
+    free(name);
+    free(operand);
+}
+
+/* A scenario without a description has the name of its file in that place. */
+static void print_description(const struct report *report, FILE *out)
+{
+    const char *description = report->scenario->description;
+    const char *name = input_name(report->path);
+    const char *slash = strrchr(name, '/');
+    if (description != NULL && description[0] != '\0' &&
+        strcmp(description, slash != NULL ? slash + 1 : name) != 0) {
+        terminal_wrap(out, description, 2, COLUMNS);
+    }
+    fputc('\n', out);
+}
+
+static void end_timeline(const struct report *report)
+{
+    const struct sim_result *result = &report->outcome->result;
+    struct sim_traits traits =
+        sim_traits_of(report->options->simulation.node_type);
+    struct sim_text text = {0};
+    sim_text_add(&text, "the run of %s ends",
+                 sim_count(report->scenario->nodes, "node").text);
+    if (!traits.hides_commits) {
+        sim_text_add(&text, ", with %s %s committed",
+                     report_with_commas(result->commits).text,
+                     result->commits == 1 ? "entry" : "entries");
+    } else if (result->proposals > 0) {
+        sim_text_add(&text, ", with %s answered",
+                     sim_count(result->proposals_answered, "command").text);
+    }
+    timeline_add(report->timeline, result->time_us, text.bytes);
+    free(text.bytes);
+}
+
+static void print_checks(const struct report *report, FILE *out)
+{
+    const struct sim_result *result = &report->outcome->result;
+    report_print_main_properties(report, out);
+    fprintf(out, "  %-*s%016" PRIx64 "\n", REPORT_LABEL_WIDTH, "hash",
+            result->hash);
+    if (report->twice) {
+        fprintf(out, "  %-*srun twice, identical %s\n", REPORT_LABEL_WIDTH,
+                "double check",
+                result->verdict == SIM_VERDICT_RUNNING
+                    ? "up to the interruption"
+                    : "in every step");
+    }
+    fputs("  The same seed gives this run and this checksum. --details "
+          "prints more.\n",
+          out);
+}
+
+/* --- warnings ------------------------------------------------------------- */
+
+static void print_note(const char *label, const char *text, FILE *out)
+{
+    char *note = sim_format("%s: %s", label, text);
+    fputs("  ", out);
+    terminal_hang(out, TERMINAL_PLAIN, note, 4, COLUMNS);
+    free(note);
+}
+
+static void print_guesses(const struct strvec *guesses, FILE *out)
+{
+    struct strvec sorted = {0};
+    implementation_join_guesses(&sorted, guesses);
+    for (size_t i = 0; i < sorted.count; i++) {
+        print_note("Remark", sorted.items[i], out);
+    }
+    strvec_free(&sorted);
+}
+
+static void print_remarks(const struct sim_remarks *remarks,
+                          enum sim_remark_weight weight, FILE *out)
+{
+    for (size_t i = 0; i < remarks->count; i++) {
+        const struct sim_remark *remark = &remarks->items[i];
+        if (sim_remark_weight(remark->kind) == weight &&
+            remark->kind != SIM_REMARK_LEFT_OUT) {
+            print_note(remark->pointer, remark->text, out);
+        }
+    }
+}
+
+static void print_left_out(const struct report *report, FILE *out)
+{
+    unsigned count = 0;
+    for (size_t i = 0; i < report->remarks->count; i++) {
+        count += report->remarks->items[i].kind == SIM_REMARK_LEFT_OUT ? 1 : 0;
+    }
+    if (count > 0) {
+        fprintf(out, "  This run leaves out %u of the scenario's %s.\n", count,
+                sim_count(report->scenario->n_nemeses, "random fault").text);
+    }
+}
+
+/* The most important come first, because the end may be cut off. */
+static void print_warnings(const struct report *report, FILE *out)
+{
+    const struct sim_node_type *type = report->options->simulation.node_type;
+    const struct sim_result *result = &report->outcome->result;
+    if (sim_scenario_lacks(report->scenario, type) != 0) {
+        char *lacks = text_of(report_print_missing_features, report);
+        char *sentence = sim_format("The node %s", lacks);
+        terminal_wrap(out, sentence, 2, COLUMNS);
+        free(sentence);
+        free(lacks);
+    }
+    if (result->overloaded_waits > 0) {
+        fputs("  The load was too high to check that the cluster makes "
+              "progress.\n",
+              out);
+    }
+    print_remarks(report->remarks, SIM_REMARK_FAILS, out);
+    print_remarks(report->remarks, SIM_REMARK_MAY_FAIL, out);
+    for (uint32_t i = 0; i < result->n_unmet; i++) {
+        print_note(result->unmet[i].pointer, result->unmet[i].text, out);
+    }
+    if (result->violated) {
+        print_note("The expected violation", sim_result_headline(result), out);
+    }
+    print_guesses(program_guesses(type), out);
+    print_remarks(report->remarks, SIM_REMARK_NEVER_FAILS, out);
+    if (report->options->simulation.checks) {
+        report_print_scope(report, out);
+    }
+    print_left_out(report, out);
+}
+
+static void remove_empty_lines(char *text)
+{
+    char *end = text;
+    for (const char *at = text; *at != '\0'; at++) {
+        if (*at != '\n' || (end > text && end[-1] != '\n')) {
+            *end++ = *at;
+        }
+    }
+    *end = '\0';
+}
+
+/* Returns the warnings with their heading in `max_rows`, to be freed. */
+static char *fit_warnings(const struct report *report, unsigned max_rows)
+{
+    char *all = text_of(print_warnings, report);
+    remove_empty_lines(all);
+    unsigned rows = screenful_rows(all, COLUMNS);
+    struct sim_text text = {0};
+    sim_text_put(&text, rows > 0 ? "Caveats:\n" : "");
+    if (rows < max_rows) {
+        sim_text_put(&text, all);
+    } else {
+        size_t size = screenful_prefix(all, COLUMNS, max_rows - 2);
+        sim_text_add(&text,
+                     "%.*s  ... and %u more lines, which --details prints\n",
+                     (int)size, all, screenful_rows(all + size, COLUMNS));
+    }
+    free(all);
+    return text.bytes;
+}
+
+/* --- the screen ----------------------------------------------------------- */
+
+static void print_ending(const struct report *report, FILE *out)
+{
+    struct runner_options options = *report->options;
+    char *verdict = text_of(report_print_verdict, report);
+    char *node = NULL;
+    if (!node_is_builtin(options.node)) {
+        size_t taken = strlen(strrchr(verdict, '\n') + 1);
+        node = shorten(options.node, taken + strlen(" (--node '')"));
+        options.node = node;
+    }
+    report_print_verdict(report, out);
+    report_end_verdict(&options, out);
+    report_print_commands(report, out);
+    free(node);
+    free(verdict);
+}
+
+void report_print_pass(const struct report *report, FILE *out)
+{
+    unsigned taken = rows_of(print_title, report) +
+                     rows_of(print_checks, report) +
+                     rows_of(print_ending, report);
+    unsigned least = TIMELINE_MIN_ROWS + MIN_WARNING_ROWS;
+    unsigned rows =
+        taken + least < SCREENFUL_ROWS ? SCREENFUL_ROWS - taken : least;
+    char *warnings = fit_warnings(report, rows - TIMELINE_MIN_ROWS);
+    rows -= screenful_rows(warnings, COLUMNS);
+    end_timeline(report);
+
+    print_title(report, out);
+    if (timeline_rows(report->timeline) + rows_of(print_description, report) <=
+        rows) {
+        print_description(report, out);
+    }
+    timeline_print(report->timeline, rows, out);
+    print_checks(report, out);
+    fputs(warnings, out);
+    report_print_coverage(report, out);
+    print_ending(report, out);
+    free(warnings);
+}
