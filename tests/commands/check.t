@@ -133,6 +133,17 @@ A missing program is not a mistake in the file.
   > done | uniq -c
         8 raftsim: large.json: the file does not fit into memory
 
+## So is a file whose text fits, but whose values do not (all)
+
+  $ unless_sanitized
+  $ { printf '['; yes '0,' | head -n 3000000; printf '0]'; } >large.json
+  $ for command in replay explain view shrink merge check-history 'test --node' 'measure leader-crash --beside'; do
+  >   (ulimit -v 150000 && refused raftsim $command large.json)
+  > done | pick -o 'large.json.*(memory|too large|no operations)' | sort | uniq -c
+        3 large.json: the file is too large
+        1 large.json:1: no operations
+        4 large.json:1:1: the file does not fit into memory
+
 ## Each shipped scenario has a description
 
   $ find -L ../scenarios -name '*.json' ! -path '*/schema/*' ! -path '*/recipes/paper/*' >all
