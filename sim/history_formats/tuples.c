@@ -70,10 +70,12 @@ static bool has_tuples(struct operations *operations)
 {
     struct examples examples = find_examples(operations);
     if (examples.plain != NULL && examples.keyed_read != NULL) {
+        bool is_cas =
+            examples.plain->request.kind == SIM_HISTORY_COMPARE_AND_SET;
         return operations_refuse(
             operations, operations->text + examples.plain->began_at,
-            "this value is not [key value], but that of the read in line %zu "
-            "is",
+            "write this value as %s, because the read in line %zu has a key",
+            is_cas ? "[key [old new]]" : "[key value]",
             line_of(operations, examples.keyed_read));
     }
     if (examples.plain == NULL &&
@@ -192,7 +194,7 @@ static bool read_values(struct operations *operations,
                              operation->request.kind == SIM_HISTORY_WRITE
                                  ? "this operation needs a value"
                                  : "the value of a cas must be a list of two: "
-                                   "what is expected, and the new value");
+                                   "[old new], or [key [old new]] with a key");
 }
 
 bool tuples_read(struct operations *operations)

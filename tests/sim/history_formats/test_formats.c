@@ -65,6 +65,8 @@ static const struct refusal {
     {INVOKE EVENT("ok", ":f :read"), 2, "needs :value"},
     {OP("cas", "1", "1"), 2, "a list of two"},
     {OP("write", "1", "1") OP("read", "[1 nil]", "[1 1]"), 1, "[key value]"},
+    {OP("cas", "[1 2 3]", "[1 2 3]") OP("read", "[1 nil]", "[1 3]"), 1,
+     "[key [old new]]"},
     {OP("read", "[1 nil]", "[2 nil]"), 2, "another key"},
     {OP("read", "nil", "{:a 1 :b}"), 2, "a value is missing here"},
     /* Models other than a register. */
