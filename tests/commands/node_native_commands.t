@@ -48,6 +48,19 @@ Commands of any length under the native kit, and a log in a mapped file. Most ca
   $ settings '' '"max_command_length": 13'; error run calm.json
   /max_command_length: 13 is not a whole number from 14 to 9007199254740991
 
+## The manual's glue for entries of one integer compiles and works
+
+  $ grep -F '"cmdff%' ../tools/manual/native.md >recipe.h; wc -l <recipe.h
+  2
+  $ sed 's/^    append(command);/uint32_t number = 0; char word[15];\n#include "recipe.h"\nif (number == 0 || strcmp(word, command) != 0) abort();\nappend(word);/' \
+  >   ../tests/nodes/native/single.c >numbers.c; grep -c recipe numbers.c
+  1
+  $ rm single; cc -pthread -I"$(raftsim --includedir)" numbers.c -o single
+  $ settings '' '"max_command_length": 14'; verdict calm.json
+  AS EXPECTED
+  $ verdict calm.json --set workload.sessions=true
+  AS EXPECTED
+
 ## A Raft that cuts commands is told the length
 
   $ settings '"CUTS": "63"'; error run calm.json

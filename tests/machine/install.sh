@@ -121,6 +121,7 @@ END
             $(pkg-config --cflags raftsim) -o glue || fail "glue with $compiler"
         "$raftsim" run idle.json --node glue.json >out 2>&1 || fail "$(cat out)"
     done
+    "$@" -fsyntax-only -I"$("$raftsim" --includedir)" glue.c || fail "glue with --includedir"
 fi
 
 "$source/released/headers.sh" "$@" || fail "programs for released headers"

@@ -30,14 +30,14 @@ static const struct option_row overview_options[] = {
     {.name = "includedir",
      OPTION_FIELD(struct overview_values, includedir),
      .help =
-         "Print the folder that a compiler's -I needs to build an adapter."},
+         "Print the folder that a compiler's -I needs for adapters and glue."},
     {0},
 };
 
-/* Prints the top of the source tree, or the folder of the installed headers. */
+/* Prints the build's folder of links to the headers, or the installed one. */
 static enum exit_code print_include_folder(void)
 {
-    char *sources = self_sibling_path("raftsim-scenarios/..");
+    char *sources = self_sibling_path("raftsim-include");
     char *folder = realpath(sources, NULL);
     if (folder == NULL) {
         folder = self_installed(RAFTSIM_INCLUDE_DIRECTORY);
