@@ -36,12 +36,14 @@ DEFECTS = {
     "votes-twice": [("(raft->voted_for == 0 || raft->voted_for == candidate) &&", "")],
     # majority_commits
     "old-acks": [("LEADER || reply->term != raft->term", "LEADER")],
-    "half-commits": [("is_majority(raft, copies)", "2 * copies >= raft->config.n_servers")],
+    "half-commits": [("is_majority(raft, copies)",
+                      "2 * copies >= raft->config.n_servers")],
     # own_term_commits, which does harm only under attack
     "figure-8": [("if (raft->log[index].term == raft->term)", "if (index > 0)")],
     # A crash.
     "asserts": [("    drop_entries(raft, index);",
-                 "    assert(index + 2 > raft->last_index);\n    drop_entries(raft, index);")],
+                 "    assert(index + 2 > raft->last_index);\n"
+                 "    drop_entries(raft, index);")],
 }
 
 EDITS = {
@@ -52,7 +54,8 @@ EDITS = {
         ("raft->role = LEADER;", "become_leader(raft);"),
         ("raft->commit_index = index;", "set_commit(raft, index);"),
         ("raft->voted_for = candidate;", "set_vote(raft, candidate);"),
-        ("raft->config.send(raft->config.user, to, &message);", "emit(raft, to, message);"),
+        ("raft->config.send(raft->config.user, to, &message);",
+         "emit(raft, to, message);"),
         ("static uint64_t min(", """
 static void become_leader(struct raft *raft)
 {
@@ -75,8 +78,9 @@ static uint64_t min(""")],
     "batch": [("MAX_ENTRIES 64", "MAX_ENTRIES 48")],
 }
 
-QUICK = [("old-votes", "half-wins"), ("old-votes", "keeps-votes"), ("old-votes", "rename"),
-         ("old-votes", "jitter"), ("asserts", "comment"), ("asserts", "votes-twice")]
+QUICK = [("old-votes", "half-wins"), ("old-votes", "keeps-votes"),
+         ("old-votes", "rename"), ("old-votes", "jitter"),
+         ("asserts", "comment"), ("asserts", "votes-twice")]
 
 
 class Matrix:
@@ -90,7 +94,7 @@ class Matrix:
     def build(self, *changes):
         folder = self.folder / "+".join(changes)
         folder.mkdir()
-        subprocess.run([self.raftsim, "init"], cwd=folder, check=True, capture_output=True)
+        subprocess.check_output([self.raftsim, "init"], cwd=folder)
         source = "#include <assert.h>\n" + (folder / "my_raft.c").read_text()
         for change in changes:
             for text, replacement in {**DEFECTS, **EDITS}[change]:
@@ -145,12 +149,15 @@ def main():
     ways = [options.only] if options.only else ["against", "baseline"]
     cases = QUICK
     if options.all:
-        cases = [(old, new) for old in DEFECTS for new in [*DEFECTS, *EDITS] if new != old]
+        cases = [(old, new) for old in DEFECTS for new in [*DEFECTS, *EDITS]
+                 if new != old]
 
-    with tempfile.TemporaryDirectory() as folder, ThreadPoolExecutor(os.cpu_count()) as pool:
+    with tempfile.TemporaryDirectory() as folder, \
+            ThreadPoolExecutor(os.cpu_count()) as pool:
         matrix = Matrix(options, options.keep or folder)
         list(pool.map(lambda old: matrix.prepare(old, "baseline" in ways), dict(cases)))
-        results = dict(zip(cases, pool.map(lambda case: matrix.judge(*case, ways), cases)))
+        judged = pool.map(lambda case: matrix.judge(*case, ways), cases)
+        results = dict(zip(cases, judged))
 
     for way in ways:
         red = [right[way] for (_, new), right in results.items() if new in DEFECTS]

@@ -14,6 +14,7 @@
 #include "tools/command/failure/failed_run.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/failure/identity.h"
+#include "tools/command/jobs/driver.h"
 #include "tools/command/program/program.h"
 
 /* The further seeds for one finding. A run of a program takes much longer. */

@@ -17,7 +17,8 @@
 struct examination {
     struct job job; /* The further run that is under way. */
     struct outcome answer;
-    void (*take_answer)(struct examination *self);
+    void (*take_answer)(
+        struct examination *self); /* NULL without such a run. */
 
     const struct examiner *examiner;
     struct driver *driver;
@@ -31,7 +32,7 @@ struct examination {
     char own_prefix[RUN_HASH_SIZE]; /* The hash before its guilty step. */
 };
 
-static void examine_next(struct examination *self);
+static void end_run(struct job *job);
 
 /* --- further runs --------------------------------------------------------- */
 
@@ -49,18 +50,8 @@ static bool keep_answer(struct job *job, struct outcome *outcome)
     return true;
 }
 
-static void end_run(struct job *job)
-{
-    struct examination *self = (struct examination *)job;
-    if (job->n_done > 0) {
-        self->take_answer(self);
-    } else {
-        finish(self);
-    }
-}
-
-static void start_run(struct examination *self, struct run_request request,
-                      void (*take_answer)(struct examination *self))
+static void request_run(struct examination *self, struct run_request request,
+                        void (*take_answer)(struct examination *self))
 {
     const struct job *origin = self->origin;
     outcome_clear(&self->answer);
@@ -79,12 +70,6 @@ static void start_run(struct examination *self, struct run_request request,
         self->job.limits.cpu_us += DIAGNOSIS_LIMIT_US;
         self->job.limits.silence_us += DIAGNOSIS_LIMIT_US;
         self->job.limits.step_us += DIAGNOSIS_LIMIT_US;
-    }
-
-    if (driver_takes(self->driver, &self->job) && !runner_is_interrupted()) {
-        driver_add(self->driver, &self->job);
-    } else {
-        finish(self);
     }
 }
 
@@ -113,7 +98,6 @@ static struct run_request run_to_failure(const struct examination *self)
 static void end_failure(struct examination *self)
 {
     self->failure->examined.is_done = true;
-    examine_next(self);
 }
 
 static bool has_reached_limit(const struct examination *self)
@@ -140,7 +124,7 @@ static void take_own_prefix(struct examination *self)
     struct run_request request = self->job.request;
     request.node = self->examiner->against;
     memcpy(self->own_prefix, self->answer.hash, RUN_HASH_SIZE);
-    start_run(self, request, take_other_prefix);
+    request_run(self, request, take_other_prefix);
 }
 
 /* Returns where the run first broke the rule, or NULL. */
@@ -235,7 +219,7 @@ static void compare_prefixes(struct examination *self)
     request.max_steps =
         (struct option_number){.given = true, .value = step - 1};
     request.allow = (struct strvec){0};
-    start_run(self, request, take_own_prefix);
+    request_run(self, request, take_own_prefix);
 }
 
 /* --- the guilty statement ------------------------------------------------- */
@@ -265,7 +249,7 @@ static void trace(struct examination *self)
         identity_needs_trace(failure, program_is_type(request.type)) &&
         (request.rules || failure->steps <= RUNNER_MAX_RECORDED_STEPS);
     if (request.diagnose) {
-        start_run(self, request, take_trace);
+        request_run(self, request, take_trace);
     } else {
         compare_prefixes(self);
     }
@@ -292,25 +276,6 @@ static struct examined compare(const struct failed_run *failure,
     return result;
 }
 
-static void examine_next(struct examination *self)
-{
-    const struct examiner *examiner = self->examiner;
-    while ((self->failure =
-                outcome_failure_at(self->outcome, self->n_begun++)) != NULL) {
-        if (!examiner->wants(examiner, self->failure)) {
-            continue;
-        }
-        if (examiner->against != NULL) {
-            self->failure->examined = compare(self->failure, &self->other);
-        }
-        if (!self->failure->examined.is_done) {
-            trace(self);
-            return;
-        }
-    }
-    finish(self);
-}
-
 bool examination_check_load(struct driver *driver,
                             const struct outcome *outcome)
 {
@@ -327,11 +292,51 @@ static void take_other_run(struct examination *self)
 {
     self->other = self->answer;
     self->answer = (struct outcome){.failure = NULL};
-    if (examination_check_load(self->driver, &self->other)) {
-        examine_next(self);
+    if (!examination_check_load(self->driver, &self->other)) {
+        self->n_begun =
+            self->outcome->n_survived + 1; /* None can be compared. */
+    }
+}
+
+/* --- the whole ------------------------------------------------------------ */
+
+/* Examines failures until one requests a run, and starts that. */
+static void proceed(struct examination *self)
+{
+    const struct examiner *examiner = self->examiner;
+    while (self->take_answer == NULL &&
+           (self->failure =
+                outcome_failure_at(self->outcome, self->n_begun++)) != NULL) {
+        if (!examiner->wants(examiner, self->failure)) {
+            continue;
+        }
+        if (examiner->against != NULL) {
+            self->failure->examined = compare(self->failure, &self->other);
+        }
+        if (!self->failure->examined.is_done) {
+            trace(self);
+        }
+    }
+
+    if (self->take_answer != NULL && driver_takes(self->driver, &self->job) &&
+        !runner_is_interrupted()) {
+        driver_add(self->driver, &self->job);
     } else {
         finish(self);
     }
+}
+
+static void end_run(struct job *job)
+{
+    struct examination *self = (struct examination *)job;
+    void (*take_answer)(struct examination *) = self->take_answer;
+    if (job->n_done == 0) {
+        finish(self);
+        return;
+    }
+    self->take_answer = NULL;
+    take_answer(self);
+    proceed(self);
 }
 
 static bool wants_any(const struct examiner *examiner,
@@ -363,11 +368,10 @@ void examination_begin(const struct examiner *examiner, struct driver *driver,
                                  .origin = job,
                                  .outcome = outcome,
                                  .on_end = on_end};
-    if (examiner->against == NULL) {
-        examine_next(self);
-        return;
+    if (examiner->against != NULL) {
+        struct run_request request = whole_run(self);
+        request.node = examiner->against;
+        request_run(self, request, take_other_run);
     }
-    struct run_request request = whole_run(self);
-    request.node = examiner->against;
-    start_run(self, request, take_other_run);
+    proceed(self);
 }

@@ -1,6 +1,7 @@
 /* Joins the results of the shards (machines' shares) of `raftsim test`. */
 #include <string.h>
 
+#include "tools/command/causes/other_build.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/verdict/verdict.h"

@@ -7,6 +7,7 @@
 #include "sim/base/numbers.h"
 #include "tools/command/causes/findings.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/identity.h"
 #include "tools/command/subcommands/sweep/report.h"

@@ -6,6 +6,7 @@
 
 #include "sim/base/memory.h"
 #include "tools/command/causes/findings.h"
+#include "tools/command/causes/other_build.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/runner/batches.h"
 #include "tools/command/subcommands/sweep/report.h"

@@ -5,6 +5,7 @@
 
 #include "sim/base/bisect.h"
 #include "sim/base/memory.h"
+#include "tools/command/runner/batches.h"
 #include "tools/command/runner/guide.h"
 
 /* --- failures and digests ------------------------------------------------- */

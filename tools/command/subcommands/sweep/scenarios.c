@@ -7,6 +7,7 @@
 #include "sim/base/memory.h"
 #include "sim/scenario/scenario.h"
 #include "tools/command/cli/input.h"
+#include "tools/command/cli/scratch.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/artifact.h"

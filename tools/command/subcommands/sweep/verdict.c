@@ -6,6 +6,7 @@
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "tools/command/causes/decision.h"
+#include "tools/command/causes/findings.h"
 #include "tools/command/causes/known.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/failure.h"
