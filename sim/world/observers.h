@@ -31,6 +31,10 @@ void observers__drop_step(struct sim_cluster *cluster);
  * relax checks until it crashes: after a failed write, its log may shrink. */
 void observers__exempt(struct sim_cluster *cluster, uint32_t node);
 
+/* Reports that the node has become leader of `term`. */
+void observers__leader(struct sim_cluster *cluster, uint32_t node,
+                       uint64_t term);
+
 /* Reports that a node whose role cannot be read claimed to lead `term`. */
 void observers__claim(struct sim_cluster *cluster, uint32_t node, uint64_t term,
                       uint64_t time_us);
