@@ -271,9 +271,11 @@ void report_print_pass(const struct report *report, FILE *out)
     unsigned least = TIMELINE_MIN_ROWS + MIN_WARNING_ROWS;
     unsigned rows =
         taken + least < SCREENFUL_ROWS ? SCREENFUL_ROWS - taken : least;
-    char *warnings = fit_warnings(report, rows - TIMELINE_MIN_ROWS);
-    rows -= screenful_rows(warnings, COLUMNS);
     end_timeline(report);
+    unsigned reserved =
+        (unsigned)sim_min(timeline_rows(report->timeline), TIMELINE_MIN_ROWS);
+    char *warnings = fit_warnings(report, rows - reserved);
+    rows -= screenful_rows(warnings, COLUMNS);
 
     print_title(report, out);
     if (timeline_rows(report->timeline) + rows_of(print_description, report) <=

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "sim/configuration.h"
 #include "sim/scenario/action_table.h"
@@ -170,7 +171,7 @@ static void print_line(const struct line *line, int time_width, FILE *out)
 void timeline_print(const struct timeline *timeline, unsigned max_rows,
                     FILE *out)
 {
-    assert(max_rows >= TIMELINE_MIN_ROWS);
+    assert(max_rows >= sim_min(timeline->n_lines, TIMELINE_MIN_ROWS));
     assert(max_rows <= KEPT_LINES);
     const struct line *lines = timeline->lines;
     uint64_t count = timeline->n_lines;

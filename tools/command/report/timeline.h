@@ -27,8 +27,8 @@ void timeline_add(struct timeline *timeline, uint64_t time_us,
 uint64_t timeline_rows(const struct timeline *timeline);
 
 /* Prints at most `max_rows` lines of at most 80 columns. If there are more, one
- * line counts those in the middle. `max_rows` is from TIMELINE_MIN_ROWS to
- * SCREENFUL_ROWS. */
+ * line counts those in the middle. That takes TIMELINE_MIN_ROWS. `max_rows` is
+ * at most SCREENFUL_ROWS. */
 void timeline_print(const struct timeline *timeline, unsigned max_rows,
                     FILE *out);
 
