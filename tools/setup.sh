@@ -1,6 +1,7 @@
 # Shared by the scripts that set raftsim up, which source it from the top of the
 # tree: installs what tools/dependencies.txt lists, and configures builds. Needs a
 # POSIX shell only.
+# shellcheck shell=sh
 
 dependency_list=$PWD/tools/dependencies.txt
 

@@ -35,7 +35,7 @@ process, so it leaves the counters of its runs for gcov.
   >   "$@" -t *.gcda 2>/dev/null | awk -F: '$3 == "Source" { file = $4 } $1 !~ /-/ && file !~ /\// { print file, $2 + 0, ($1 + 0 > 0) }' | sort
   > }
 
-## A test names the lines that never ran, leaves out raftsim's headers, and leaves no temporary files
+## A test names the lines that never ran, leaves out raftsim's headers, and leaves no temporary files (all)
 
   $ build gcc
   $ mine test --runs 2 -j 2 -v --lcov all.info 2>&1 | pick 'Never ran in known'

@@ -14,7 +14,7 @@
   $ jitter='s|rand() %|rand() / 7 %|'
   $ asserts() { echo "s/^    if (message->term > raft->term) {/assert($1);\n&/"; }
 
-## An identical run is old and a changed step is new, also without debug information
+## An identical run is old and a changed step is new, also without debug information (all)
 
   $ build old "$old_votes" -s; build new "$old_votes; /voted_for == 0/d" -s
   $ sweep old/my.so --against old/my.so --json r.json | pick '^old|^PASSED'; test ! -e raftsim-failures
@@ -27,7 +27,7 @@
   FAILED: 1 cause in 1 run; 14 topics not reached
   [1]
 
-## The other build is started only for a failure, and one that cannot be loaded is an error
+## The other build is started only for a failure, and one that cannot be loaded is an error (all)
 
   $ build good ''; build bad "$half_wins"; echo text >text.so
   $ sweep good/my.so --against ./text.so | brief

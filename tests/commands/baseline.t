@@ -207,7 +207,7 @@ A test's update keeps the sweep's rates.
   {'crash': 'contract.program_crashed: AssertionError in my_raft.py', 'function': 'campaign', 'callers': 'keep_time', 'statement': 'assert self.term < 0'}
   $ sed -i '1i# moved' my_raft.py; identity | cmp - first
 
-## A known cause fails if its rate rises beyond chance, unless a fix explains that
+## A known cause fails if its rate rises beyond chance, unless a fix explains that (all)
 
   $ judge "$(finding "$stall" $slow 5) $(finding "$vote" $leaders 40)" --update-baseline; identities
   Wrote b.json with 2 causes, 2 of them new.
@@ -235,7 +235,7 @@ A test's update keeps the sweep's rates.
   FAILED: 1 cause in 100 runs; 1 known cause ended 40% of the runs
   [1]
 
-## A cause that is gone does not excuse every rise
+## A cause that is gone does not excuse every rise (all)
 
 A breach without harm has ended no run. A cause that ends every run may be the reason why the other is not seen.
 
@@ -249,7 +249,7 @@ A breach without harm has ended no run. A cause that ends every run may be the r
   FAILED: 1 cause in 100 runs; 14 topics not reached
   [1]
 
-## A known breach is no cover for another check, rule or function
+## A known breach is no cover for another check, rule or function (all)
 
   $ judge "$(finding "$vote" $leaders 9)" --update-baseline
   Wrote b.json with 1 cause, 1 of them new.
@@ -274,7 +274,7 @@ A breach without harm has ended no run. A cause that ends every run may be the r
   FAILED: 1 cause in 100 runs; 14 topics not reached
   [1]
 
-## A run that only resembles a known cause is not accepted
+## A run that only resembles a known cause is not accepted (all)
 
   $ rejected="$stall, exchange='vote_request rejected'" unanswered="$stall, exchange='vote_request unanswered'"
   $ crash() { echo "crash='$1', function='f', statement='$2'"; }
@@ -322,7 +322,7 @@ So does the harm of an attack.
   FAILED: 1 cause in 100 runs
   [1]
 
-## Entries of format 1 accept their causes, and an update migrates them with their notes
+## Entries of format 1 accept their causes, and an update migrates them with their notes (all)
 
   $ risk=durable_before_acknowledged.vote_not_durable early="rule='durable_first', function='f'"
   $ crash() { echo "crash='a', function='f', statement='$1'"; }
@@ -368,14 +368,14 @@ An entry stays as long as it has runs of a topic that the update has not made.
   $ judge "$(finding "$early, callers='h'" $risk 1)"
   PASSED: 100 runs; 1 known cause ended 1% of the runs; 14 topics not reached
 
-## Updates at the same time lose no cause
+## Updates at the same time lose no cause (all)
 
   $ for i in 1 2 3 4 5 6 7 8; do report "$(finding "rule='one_vote', function='f$i'" $leaders 1)"; cp r.json $i.json; done
   $ for i in 1 2 3 4 5 6 7 8; do raftsim merge $i.json --baseline b.json --update-baseline >out 2>&1 & done; wait
   $ grep -c headline b.json
   8
 
-## Only an entry that should have occurred is named as not seen
+## Only an entry that should have occurred is named as not seen (all)
 
   $ judge "$(finding "$stall" $slow 2) $(finding "$vote" $leaders 20)" --update-baseline >out
   Wrote b.json with 2 causes, 2 of them new.
@@ -383,7 +383,7 @@ An entry stays as long as it has runs of a topic that the update has not made.
   not seen: election_safety.second_leader_in_term
   PASSED: 100 runs; 14 topics not reached
 
-## Only a rule that the baseline has not seen broken gets a warning
+## Only a rule that the baseline has not seen broken gets a warning (all)
 
   $ echo "$empty" >b.json; judge "$(breach one_vote)"
   PASSED: 100 runs; one_vote was broken, which fails with --rules
@@ -407,7 +407,7 @@ An entry stays as long as it has runs of a topic that the update has not made.
   $ edit b.json "print('own_term_commits' in b['causes'][0]['checks'])"
   True
 
-## An update keeps entries and notes
+## An update keeps entries and notes (all)
 
   $ judge "$(finding "$vote" $leaders 9)" --update-baseline >out
   Wrote b.json with 1 cause, 1 of them new.
@@ -441,7 +441,7 @@ An entry stays as long as it has runs of a topic that the update has not made.
   $ pick -o 'skipped message="each run[^"]*' <r.xml
   skipped message="each run ended at a known or waived cause
 
-## An update keeps what was written during its test
+## An update keeps what was written during its test (all)
 
 `merge` reads the baseline before its second report, for which it has to wait here.
 
@@ -460,14 +460,14 @@ An entry stays as long as it has runs of a topic that the update has not made.
   raftsim: b.json: /version: this raftsim reads only versions 1 to 2
   [2]
 
-## The file fits its schema
+## The file fits its schema (all)
 
   $ python3 -c 'import jsonschema' 2>/dev/null || exit 80
   $ judge "$(finding "$stall" $slow 5) $(finding "$vote" $leaders 9)" --update-baseline >out
   Wrote b.json with 2 causes, 2 of them new.
   $ python3 -W ignore -m jsonschema -i b.json ../tests/../tools/ci/baseline.schema.json
 
-## A damaged baseline is refused, and is not overwritten
+## A damaged baseline is refused, and is not overwritten (all)
 
   $ judge "$(finding "$vote" $leaders 9)" --update-baseline >out; mv b.json good.json
   Wrote b.json with 1 cause, 1 of them new.

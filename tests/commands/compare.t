@@ -55,7 +55,7 @@
   # Comparison
   raftsim compare --seeds 1..10 --node builtin FILE...
 
-## It says what an implementation lacks, or misses
+## It says what an implementation lacks, or misses (all)
 
   $ cat >add.json <<'END'
   > {"description": "x", "duration": "2s", "nodes": 4,

@@ -51,7 +51,7 @@ The example in C, `raftsim init`, and adapters that are a struct sim_library.
   FAILED
   [1]
 
-## The example keeps all rules, also on one node
+## The example keeps all rules, also on one node (all)
 
   $ raftsim init >/dev/null; build my_*.c
   $ play test/single-node test/churn --quiet

@@ -61,7 +61,7 @@ With --strict, a part without effect fails the run. The built-in library has no 
   $ raftsim check x*.json | cut -d: -f2- | uniq
    ok
 
-## Each action has an example, which its errors and its help print
+## Each action has an example, which its errors and its help print (all)
 
   $ for action in $(actions); do
   >   raftsim help $action | sed -n "/^faults.$action:/,\$p" | grep -E "^    .*\"$action\": " | sed -n 1p >line

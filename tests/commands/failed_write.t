@@ -19,7 +19,7 @@ A follower whose write has failed may take the entries back from the log in its 
   >   grep -o 'fails with EIO' trace | uniq; true
   > }
 
-## It may, if the others have committed them
+## It may, if the others have committed them (all)
 
   $ raft 'self.store(index)'; verdict '"heal": "network"'
   "verdict":"as_expected"

@@ -4,7 +4,7 @@ Files as people save them, and what is not written over.
   $ run() { cat >x.json; raftsim run x.json; }
   $ mark8='\357\273\277'
 
-## Files are read as editors save them
+## Files are read as editors save them (all)
 
   $ text='{"description": "Größe", "duration": "50ms"}'
   $ printf "$mark8%s\n" "$text" | run | grep -c ' Größe'
@@ -96,7 +96,7 @@ So are reports and saved failures.
   $ { printf "$mark8"; sed 's/$/\r/' failure; } >edited; refused raftsim check edited
   edited:1:1: this is a saved failure, not a scenario; use 'raftsim replay'
 
-## An output replaces only a file of its own kind
+## An output replaces only a file of its own kind (all)
 
   $ mkdir before; cp good.json before/scenario; : >before/empty
   $ sweep good.json --seeds 1..2 --json before/report --junit before/junit >/dev/null

@@ -10,7 +10,7 @@ the connection to raftsim is told as a broken contract.
   >     "faults": [{"at": "0s", "expire_timer": 1}, {"at": "300ms", "crash": '"$2"', "for": "10ms"}]' >power.json
   > }
 
-## Each way in which a program ends a run has its headline
+## Each way in which a program ends a run has its headline (all)
 
   $ for way in abort exit restart crashed invalid unknown_snapshot snapshot_term; do
   >   echo $way: $(raftsim run alone.json --node "sh failing.sh $way" --json 2>/dev/null | members headline)

@@ -54,7 +54,7 @@ The command tells what it is, what it takes, and what was wrong with a line.
   > done | uniq
   good
 
-## Examples keep the tutorial's files apart
+## Examples keep the tutorial's files apart (all)
 
 my_raft.py is the Raft that knows nothing of raftsim, so --node never names it.
 
@@ -74,7 +74,7 @@ my_raft.py is the Raft that knows nothing of raftsim, so --node never names it.
   $ while read -r line; do RAFT_NODE=./mine.so RAFT_RUNS=1 refused eval "$line" </dev/null; done <commands | uniq
   raftsim: --node ./mine.so: No such file or directory
 
-## It shows each page of the manual as text
+## It shows each page of the manual as text (all)
 
 Code is indented by eight spaces, and is printed as it is.
 

@@ -76,7 +76,7 @@ It hangs in t.json, long before it would count as silent.
   $ hunt --only b | pick 'mutants found'
   1 of 1 mutants found in at least 2 of 2 trials.
 
-## It sorts mutants, and tells their names apart
+## It sorts mutants, and tells their names apart (all)
 
   $ for name in q w e a ab abc r t y; do mutant $name progress 'bad progress'; done
   $ hunt --starts 1 | grep progress | cut -d ' ' -f 1 | xargs
@@ -102,7 +102,7 @@ The first trial escapes, the second finds it, and the third is not needed.
   a: found in 0 of 2 trials
   [1]
 
-## It repeats the very run that failed
+## It repeats the very run that failed (all)
 
 Scenarios take turns, seed by seed, and each trial has seeds of its own.
 
@@ -176,7 +176,7 @@ It runs for as long as the hunt did, though that took few runs.
   FALSE ALARM
   [1]
 
-## The control has to do its work
+## The control has to do its work (all)
 
 That it found nothing does not prove that there is nothing.
 
@@ -193,7 +193,7 @@ This one does its work, but says nothing when it has to check a find.
   $ mutant a progress always_good; with /bin/true
   raftsim: /bin/true: the control stopped by itself
 
-## It goes where the header of a mutant says
+## It goes where the header of a mutant says (all)
 
   $ general_scenarios
   $ went() { rm -f log; mutant a progress 'log; bad progress' "${@:2}"; plain $1 >out 2>err; sed -n '1s/.* -- //p' log; }
@@ -219,7 +219,7 @@ Other mutants go to the general scenarios, and all go where the command line say
   $ mutant a progress 'bad progress' 'scenario: t.json'; refused plain --output t.json
   raftsim: --output t.json would overwrite a file that is not a table of 'raftsim hunt'; choose another name, or remove the file first
 
-## The control goes wherever a mutant was hunted
+## The control goes wherever a mutant was hunted (all)
 
   $ general_scenarios
   $ mutant a progress 'good; bad progress' 'scenario: t.json'

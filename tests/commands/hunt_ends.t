@@ -71,7 +71,7 @@
   $ mv m/a.patch m/b.patch; refused loud_hunt
   raftsim: m/b.patch: expected a header with 'name:' and the name of the file
 
-## It writes its tables as Markdown
+## It writes its tables as Markdown (all)
 
   $ found b; found a; hunt --output t.md >out
   $ grep '^    raftsim hunt' t.md | squeeze
@@ -114,7 +114,7 @@
   [130]
   $ has_ended begun
 
-## It counts the trials that began and were checked
+## It counts the trials that began and were checked (all)
 
   $ interrupted() { endless -j 1 --starts 3 "$@"; interrupt; }
   $ mutant a progress 'echo >begun; while :; do good; sleep 0.1; done'; interrupted

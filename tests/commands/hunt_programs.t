@@ -115,7 +115,7 @@ The first cannot start, the second commits alone, and the third has no effect.
   found: committed_on_quorum
   - did not build
 
-## A copy has the Raft's files as they are now, and its patch applies
+## A copy has the Raft's files as they are now, and its patch applies (all)
 
   $ copy; mkdir raft/.venv; ln -s nowhere raft/dangling; touch raft/old.py
   $ printf '\xef\xbb\xbf\r\ndef f():\r\n    return True' >raft/odd.py; chmod a-w raft/odd.py

@@ -44,7 +44,7 @@ A signal ends each command whatever its node does, and leaves no process behind.
   $ ends TERM shrink x.json -j 1
   130
 
-## A program that hangs at its start ends with the command
+## A program that hangs at its start ends with the command (all)
 
   $ hangs 1 'exec sleep 9999'; ends TERM test -j 1
   143

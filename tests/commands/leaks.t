@@ -6,7 +6,7 @@ The key expect.no_leaks, which reports descriptors and threads that grow without
   $ said() { unnamed | unwrap | pick -o 'the program leaks|no leak was shown|[0-9]+ (threads|descriptors)|are files or folders, such as [a-z]+|are sockets whose connection has [a-z]+|FAILED|AS EXPECTED' | sed 's/^[0-9]\{4\} /many /'; }
   $ piles() { PILES=$1 raftsim run down.json --node $PYTHONPATH/piling.py "${@:2}" 2>&1 | said; }
 
-## A Raft that keeps nothing gets no remark
+## A Raft that keeps nothing gets no remark (all)
 
   $ piles nothing
   AS EXPECTED

@@ -79,7 +79,7 @@ A Raft may raise its term by more than one.
   unexpected after 20 s or more
   [1]
 
-## A Raft with a timeout of its own may ignore that of its node
+## A Raft with a timeout of its own may ignore that of its node (all)
 
   $ raft ''; scenario '"workload": {"clients": 0}, "faults": [{"at": "0s", "crash": [2, 3]}],
   >   "raft": {"by_node": [{"nodes": 1, "election_timeout": "60s"}]}' >own.json

@@ -229,7 +229,7 @@ The samples of one run with these faults; a time stands for its tenths of a seco
   $ refused measure --beside wrong.json
   raftsim: --beside 'wrong.json': a scenario has no key 'nodse'; did you mean 'nodes'?
 
-## The recipes run in an empty folder
+## The recipes run in an empty folder (all)
 
   $ raftsim measure recipes/three-regions --vary raft.election_timeout=150ms,1s --seeds 1..3 -q | rows
   raft.election_timeout runs not recovered failed

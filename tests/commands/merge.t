@@ -65,7 +65,7 @@ A sweep by time is whole when each shard is there.
   $ joined m 1 2 3; grep -o '"shards":.*"complete":[a-z]*' m
   "shards":{"of":1,"present":[1]},"limits":{},"node":"builtin","complete":true
 
-## It counts once what overlaps
+## It counts once what overlaps (all)
 
   $ report a some.json --seeds 1..60; report b some.json --seeds 40..100
   $ raftsim merge a b | pick 'seeds as expected'
@@ -128,7 +128,7 @@ Good both times, but not in the same way.
   $ refused raftsim merge a --json no/x
   raftsim: cannot write no/x: No such file or directory
 
-## It refuses reports that do not belong together
+## It refuses reports that do not belong together (all)
 
   $ report a good.json --seeds 1..60
   $ with() { report b "$@"; refused raftsim merge a b; }

@@ -66,6 +66,7 @@ test('python_kit_shrinks', raftsim,
 )
 
 # Cases that build or take apart documents, or need a terminal.
+slow_scripts = ['check_history', 'data', 'debug', 'file_kinds', 'measure', 'odd_files']
 foreach name, folder : {
   'check_history': source,
   'data': nodes_folder,
@@ -78,7 +79,7 @@ foreach name, folder : {
 }
   test(name, python, args: [files('test_' + name + '.py'), raftsim, folder],
     depends: quick_needs,
-    suite: name in ['check_history', 'debug'] ? ['commands', 'slower'] : 'commands',
+    suite: name in slow_scripts ? ['commands', 'slower'] : 'commands',
     timeout: 600,
   )
 endforeach

@@ -125,7 +125,7 @@ A black box shows nothing but the results of its service. complete.py is one wit
   no read has returned a value in a run without faults
     node 1: 404 Not Found
 
-## A run does not count if its faults were over before a write was served
+## A run does not count if its faults were over before a write was served (all)
 
   $ run writes.json '' --set duration=50ms | pick '^/duration'
   /duration: no write was answered with OK in this time, so no fault met a cluster that was seen to work

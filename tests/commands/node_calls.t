@@ -26,7 +26,7 @@ argument says. The kernels have unit tests, and the kits are held to Linux by pr
   $ story() { echo "{\"description\": \"x\", \"duration\": \"1s\", \"expect\": {\"progress_within\": \"never\"}, $1}" >x.json; }
   $ run() { cat >does.py; raftsim run x.json --node "'$python' -S node.py" "$@" 2>&1 | unnamed; }
 
-## A stream is refused by a killed process, and not by a machine without power
+## A stream is refused by a killed process, and not by a machine without power (all)
 
   $ dials='
   > if kind == "start" and me == 1:

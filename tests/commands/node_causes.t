@@ -84,7 +84,7 @@ Without debug information, the address tells them apart.
         2 crashed: Segmentation fault at ADDRESS
         1 crashed: Segmentation fault at ADDRESS
 
-## Two assertions in one function of a plain program are two causes
+## Two assertions in one function of a plain program are two causes (all)
 
   $ sed 's/^    def on_timer.*/&\n        assert sys.argv[1] != "a"\n        assert False, sys.argv[1]/' ../tools/nodes/template.py >t.py
   $ for how in a b c; do cause --node "python3 t.py $how"; done | uniq -c | sed 's/py:[0-9]*/py:N/'

@@ -60,7 +60,7 @@ If each value is garbled, the file has never worked.
   exit code 2
   read() returned
 
-## An error in the user's file that only a fault brings about is a crash of the Raft
+## An error in the user's file that only a fault brings about is a crash of the Raft (all)
 
   $ sed 's/^        self.raft.serve()/        assert self.first_start\n&/' threaded.py >fragile.py
   $ run fragile.py restart.json --set workload.operations.read=0

@@ -39,7 +39,7 @@ Another Raft, the toy of tests/nodes, behind an adapter.
   0
   [1]
 
-## What a node does not show is not held against it by the rules
+## What a node does not show is not held against it by the rules (all)
 
   $ run swarm --seeds 1..20 --rules | tail -n 1
   20 of 20 runs as expected (--node ../build/tests/tick.so)

@@ -75,7 +75,7 @@ The Python kit and the native glue pass on changes of the members and transfers.
   'mine.py': transfer() raised AttributeError in mine.py:29 in transfer: 'ChangingRaft' object has no attribute 'hand_over'
   [2]
 
-## The native glue does the same
+## The native glue does the same (all)
 
   $ native ''; outcome all.json --node mine.json; outcome two.json --node mine.json
   "verdict":"as_expected"
@@ -84,7 +84,7 @@ The Python kit and the native glue pass on changes of the members and transfers.
   "check":"one_change_at_a_time.earlier_change_uncommitted"
   [1]
 
-## A change before the leader has committed in its term fails
+## A change before the leader has committed in its term fails (all)
 
   $ script '"voters": [1, 2, 3, 4]' '{"when": {"leader_elected": "any"}, "add": 4}' >early.json
   $ native ''; outcome early.json --node mine.json

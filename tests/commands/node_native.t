@@ -103,7 +103,7 @@ calls are compared with Linux's in tests/probes. RAFTSIM_NODES selects a kit tha
   linearizability was violated
   [1]
 
-## An exception at a refused connection, and a read that takes a part for the whole, are found
+## An exception at a refused connection, and a read that takes a part for the whole, are found (all)
 
 A follower is killed for a while, and falls behind.
 
@@ -144,7 +144,7 @@ Another seed gives other random numbers, and so another hash.
   0
   [1]
 
-## Real files are read, and never changed
+## Real files are read, and never changed (all)
 
   $ for file in read removed written; do echo real >$file; done
   $ trick files -e '1a"environment": {"WRITTEN": "'"$PWD"'/written"},'
@@ -223,7 +223,7 @@ It is not said to lack them, also when its report is read back.
   $ pick -o '[^"]*own leases' <junit.xml
   a scenario cannot control the node's own leases
 
-## What the kit cannot run is refused by name
+## What the kit cannot run is refused by name (all)
 
   $ cp tricks arm; printf '\267' | dd of=arm bs=1 seek=18 conv=notrunc status=none
   $ starts ./arm; error | sed 's, /.*/, ,'
@@ -249,7 +249,7 @@ The same holds in a sweep, which saves no failure.
   has a thread that has run for 1 s (RAFTSIM_STEP_SECONDS) without blocking
   [3]
 
-## A thread may poll under a lock, or wait in the middle of a compaction
+## A thread may poll under a lock, or wait in the middle of a compaction (all)
 
   $ trick busy; verdict idle.json
   AS EXPECTED
@@ -269,7 +269,7 @@ It is a violation if the log stays like that.
   node 1: IPv4: works
   node 1: IPv4: Address already in use
 
-## A crash is reported with its last words
+## A crash is reported with its last words (all)
 
   $ crash() { trick "$1"; run idle.json | unnamed | pick '^my last|^node 1:|^what|^FAILED' | sed 's/ (at.*//'; }
   $ crash null | sed 's/;.*//'
@@ -308,7 +308,7 @@ It is a violation if the log stays like that.
   FAILED: the process of a node ended
   [3]
 
-## Mistakes in the settings are named
+## Mistakes in the settings are named (all)
 
   $ wrong() { settings black_box -e "$1"; error "${@:2}"; }
   $ wrong 's/300\],/300]/'
@@ -392,7 +392,7 @@ A server that takes no write may as well be broken, so its replies are shown.
   mine.json:4:3: found '"', where JSON expects ',' or '}'
   $ iconv -t UTF-16 $native/black_box.json >mine.json; run short.json | pick '^hash' | cmp - plain
 
-## Mistakes in the glue are named
+## Mistakes in the glue are named (all)
 
   $ glue() { trick "nothing '$1'" "${@:2}"; error; }
   $ glue ''

@@ -18,7 +18,7 @@ A black box of the native kit gets requests for snapshots, transfers and changes
   $ transfer='"transfer": {"request": "POST /transfer/{node}"}'
   $ members='"add": {"request": "POST /add/{node}", "refused": ["421 *"]}, "remove": {"request": "POST /remove/{node}", "refused": ["421 *"]}'
 
-## A snapshot that loses writes fails, and a correct one passes
+## A snapshot that loses writes fails, and a correct one passes (all)
 
   $ script 3 1s '{"at": "700ms", "compact": "all"}, {"at": "701ms", "crash": "all", "for": "1ms"}'
   $ defect=empty_snapshot settings "$snapshot"; run --set workload.keys=100 --set faults.2.at=720ms | pick -o '^FAILED: [a-z_]*'
@@ -54,7 +54,7 @@ A black box of the native kit gets requests for snapshots, transfers and changes
   node 3 says that it leads term 2
   AS EXPECTED
 
-## Members are removed and added again, but two stay
+## Members are removed and added again, but two stay (all)
 
   $ script 3 2s '{"at": "500ms", "remove": 1}, {"after": "400ms", "remove": 2, "optional": true}, {"at": "1400ms", "add": 1}'
   $ settings "$members"; story
@@ -99,7 +99,7 @@ The server refuses a number of two digits.
   $ refused run | unwrap
   raftsim: --node 'mine.json': /admin/join has no new version, but node 1 is both added again and upgraded. Do these to different nodes.
 
-## A server that counts the votes of removed nodes fails
+## A server that counts the votes of removed nodes fails (all)
 
   $ script 4 2s '{"at": "500ms", "remove": 3}, {"after": "0s", "remove": 4}, {"after": "200ms", "partition": [[1, 3], [2, 4]]}'
   $ defect=removed_vote settings "$members"; run | pick -o '^FAILED: [a-z_]*'

@@ -46,7 +46,7 @@ Any other text keeps these braces.
   node 1: argument {be32:1}
   node 1: argument {bytes:41}
 
-## A reply ends where its length says, although the connection stays open
+## A reply ends where its length says, although the connection stays open (all)
 
   $ raw '@0@p\u0002o@pk' '@0@b@h@p@t' '@0\u0004none' '"frame": {"length": "be16"}'; works
   works

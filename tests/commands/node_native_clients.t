@@ -58,7 +58,7 @@ forms that it is given.
   $ http 'HTTP/1.1 101 Switching\r\n\r\n'; first
   unknown (the server answered: 101 )
 
-## Each way to delimit a body is read
+## Each way to delimit a body is read (all)
 
   $ chunks='\r\n\r\nA\r\n@h\r\n@p@x\r\n@t\r\n0\r\n\r\n'
   $ for found in "${ok}Transfer-Encoding:chunked$chunks" "${ok}transfer-encoding:\\t Chunked $chunks" \
@@ -78,7 +78,7 @@ forms that it is given.
   $ http '' 'HTTP/1.1 200 OK\nTransfer-Encoding: chunked\n\nA\n@h\n@x\n@t\n0\n\n'; works
   works
 
-## A reply that is cut short or is not HTTP is not an OK
+## A reply that is cut short or is not HTTP is not an OK (all)
 
   $ for written in "$ok@c" "$ok"'Content-Length: 9\r\n\r\ndone@c' "$ok"'Transfer-Encoding:chunked\r\n\r\n4\r\ndone\r\n@c' \
   >   '+OK\r\n' "$ok"'Content-Length: -1\r\n\r\n' "$ok"'Content-Length: 1\r\n'"$empty" \
@@ -217,7 +217,7 @@ The client gives up its write with the next step. The server answers after more 
   $ lines '@wno\n'; verdict
   AS EXPECTED
 
-## Another key's value is the server's fault in a pipeline, also with short commands
+## Another key's value is the server's fault in a pipeline, also with short commands (all)
 
 Two reads share their connection with some seeds. With the others, the settings are doubted.
 

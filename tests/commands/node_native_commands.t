@@ -61,7 +61,7 @@ Commands of any length under the native kit, and a log in a mapped file. Most ca
   $ verdict calm.json --set workload.sessions=true
   AS EXPECTED
 
-## A Raft that cuts commands is told the length
+## A Raft that cuts commands is told the length (all)
 
   $ settings '"CUTS": "63"'; error run calm.json
   the glue was given a command of 78 characters, but its entry has only the first 63. If the Raft takes no more, add "max_command_length": 63.

@@ -19,7 +19,7 @@ and node 2 ends.
   $ explain() { raftsim explain calm.json --node mine.json | sed -E 's,/[^ ]*/,,; s/(step |[a-z]:)[0-9]+/\1N/; s/^ *> +[0-9]+/at/'; }
   $ needs_places() { [ -z "$(left_out symbols)" ] || exit 80; }
 
-## A server that exits on purpose is restarted, and keeps what it wrote before
+## A server that exits on purpose is restarted, and keeps what it wrote before (all)
 
   $ settings './ends once'; verdict | pick '^node'
   node 2: the program ended with exit code 1: cannot join
@@ -37,7 +37,7 @@ Glue is not asked after the exit.
   restart: node 2
   AS EXPECTED
 
-## Another code, a panic, a signal and a first start that fails are not excused
+## Another code, a panic, a signal and a first start that fails are not excused (all)
 
   $ settings './ends once' '"restart_on_exit": [2],'; verdict | pick '^node'
   node 2: the program ended with exit code 1: cannot join
@@ -54,7 +54,7 @@ Glue is not asked after the exit.
   $ settings './ends once' '"restart_on_exit": [256],'; refused run
   mine.json:1:123: /restart_on_exit/0: 256 is not a whole number from 0 to 255
 
-## The earlier name of a bare abort still allows it, and still finds it in a saved failure
+## The earlier name of a bare abort still allows it, and still finds it in a saved failure (all)
 
   $ settings './ends abort'; run --allow contract.step_refused_input >out
   $ run --failures saved >out
@@ -66,7 +66,7 @@ Glue is not asked after the exit.
   $ settings './ends null'; run --allow contract.step_refused_input >out
   [3]
 
-## A member that keeps exiting fails the run, although the clients are served
+## A member that keeps exiting fails the run, although the clients are served (all)
 
   $ settings './ends always' '"restart_on_exit": [1],'
   $ run | unwrap | pick -o 'node 2 has exited [0-9]+ times, and still does not stay up|FAILED: [a-z]* was violated'
@@ -74,7 +74,7 @@ Glue is not asked after the exit.
   FAILED: progress was violated
   [1]
 
-## A crash has its place in the source, and the node's last lines
+## A crash has its place in the source, and the node's last lines (all)
 
   $ needs_places
   $ settings './ends library'; explain | sed -n '/In the source/,$p' | pick -v '^ ?[0-9]+ |^$|^To see'
@@ -115,7 +115,7 @@ Glue is not asked after the exit.
   $ explain | pick 'In the source|printed last'
   Node 2 printed last:
 
-## The threads of a deadlock are shown, each with the holder of its lock
+## The threads of a deadlock are shown, each with the holder of its lock (all)
 
   $ needs_places
   $ settings './ends deadlock'; explain | pick 'stuck|holds the|^at' | sed -n 1,4p

@@ -38,7 +38,7 @@ A black box of the native kit says when it leads: in a line that it prints, or i
   $ unwrap <out | pick -o 'hit the node that [a-z ]*'
   hit the node that has last said that it leads
 
-## Faults hit the node that has said so
+## Faults hit the node that has said so (all)
 
   $ for leader in "$line" "$status"; do
   >   settings "$leader"; run calm.json --set 'nemeses=[{"crash": "leader", "every": "700ms", "for": "400ms"}]' --trace - |
@@ -48,7 +48,7 @@ A black box of the native kit says when it leads: in a line that it prints, or i
   hit hit hit hit
   hit hit hit hit
 
-## A pattern that fits no node, or every node, is a mistake in the file
+## A pattern that fits no node, or every node, is a mistake in the file (all)
 
   $ settings '"line": "elected"'; refused run calm.json | unwrap
   raftsim: --node 'mine.json': writes work, but no node has said that it leads. Check that the pattern matches a whole line that RAFTSIM_PRINTS=1 shows, and that the server flushes its output.
@@ -64,7 +64,7 @@ A black box of the native kit says when it leads: in a line that it prints, or i
   mine.json:2:22: /leader/status: give the "request", and in "ok" a pattern that matches only the reply of a leader
   mine.json:2:20: /leader/line: a pattern can have {term} only once
 
-## A claim does not count before it can be durable, or if two threads have printed it
+## A claim does not count before it can be durable, or if two threads have printed it (all)
 
 Node 1 claims term 1 and syncs for 50 ms. Node 3 then claims term 2, and node 2 claims term 1 late.
 

@@ -25,7 +25,7 @@ programs run in an interpreter.
   write to a pipe: Bad address
   bind: works
 
-## So they are in a static program
+## So they are in a static program (all)
 
   $ cc -static -pthread "$sources/needs.c" -o static 2>/dev/null || exit 80
   $ compare static
@@ -118,7 +118,7 @@ Each round prints what its loop had stored when the other thread ran, and the ti
   in memory: the other thread has run 0 times
   in a vector register: the other thread has run 0 times
 
-## A sanitizer is refused by name, unless it can run
+## A sanitizer is refused by name, unless it can run (all)
 
   $ sanitize() { cc -fsanitize=$1 -pthread "$sources/needs.c" -o sanitized 2>/dev/null; }
   $ sanitize address || exit 80

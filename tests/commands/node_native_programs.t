@@ -21,7 +21,7 @@ Client programs under the native kit. tests/nodes/native/client.c says what each
   $ failure() { run "$@" --json | grep "^{" | python3 -c 'import json, sys; print(json.load(sys.stdin)["failure"]["check"])'; }
   $ error() { refused run "${1:-calm.json}" | sed "s/^raftsim: --node '[^']*': //"; }
 
-## A program passes a correct server, repeats its run, and learns when the faults are over
+## A program passes a correct server, repeats its run, and learns when the faults are over (all)
 
   $ beside "$(program check)"; verdict crash.json --double-check 1
   holds Progress (paper, 5.6) 3
@@ -32,7 +32,7 @@ Client programs under the native kit. tests/nodes/native/client.c says what each
   learn that the faults are over
   program 1: last check
 
-## Its exit code is a finding, in its own words
+## Its exit code is a finding, in its own words (all)
 
   $ alone "$(program check)" "$stale"; run calm.json | pick -o '^Client program 1: .*|^FAILED: [a-z_ ]*'
   Client program 1: the key own11 is missing
@@ -53,7 +53,7 @@ Client programs under the native kit. tests/nodes/native/client.c says what each
   0
   1
 
-## The explanation has the whole sentence, and ends where the program first printed it
+## The explanation has the whole sentence, and ends where the program first printed it (all)
 
 The scenario's requests are not sent, because the file has no `client`.
 
@@ -101,7 +101,7 @@ Without the program, the check is off, and the defect does not count as fixed.
   0
   [1]
 
-## raftsim checks the operations that several programs print
+## raftsim checks the operations that several programs print (all)
 
   $ both="$(program history '' '"history": true'), $(program history '' '"history": true')"
   $ alone "$both"; verdict crash.json
@@ -112,7 +112,7 @@ Without the program, the check is off, and the defect does not count as fixed.
   linearizability.printed_history
   [1]
 
-## A program is killed if the run ends with faults, but what has exited is checked
+## A program is killed if the run ends with faults, but what has exited is checked (all)
 
   $ never=(--set expect.progress_within=never)
   $ alone "$(program check)"; run calm.json "${never[@]}" | unwrap | pick -o 'killed without its last checks'
@@ -126,7 +126,7 @@ Without the program, the check is off, and the defect does not count as fixed.
   $ alone "$(program exit 0 '"history": true')"; error
   a client program has printed an invalid history: write whole operations, in JSON Lines with "start" and "end". The line is: first line
 
-## A history without operations gets a remark
+## A history without operations gets a remark (all)
 
   $ alone "$(program check '' '"history": true')"; run calm.json | unwrap | pick -o 'has printed no operation'
   has printed no operation
@@ -141,7 +141,7 @@ Without the program, the check is off, and the defect does not count as fixed.
   client program 1 <-
   [1]
 
-## A program that no node answers has checked nothing
+## A program that no node answers has checked nothing (all)
 
   $ alone "$(program check)"; sed -i 's/, "127.0.0.1:{8000+node}"//' mine.json
   $ run calm.json | unwrap | pick -o 'no node ever answered .* count|127.0.0.1:8001 .not a node.'
@@ -154,7 +154,7 @@ Without the program, the check is off, and the defect does not count as fixed.
   $ alone "$(program once)"; refused run calm.json --set 'faults=[{at: 0s, cut: {from: clients, to: all}}]' | pick -o 'put that code into its "restart_on_exit"'
   put that code into its "restart_on_exit"
 
-## A test of such runs is no pass
+## A test of such runs is no pass (all)
 
   $ beside '{"command": "true"}' '"state": true,'
   $ raftsim test --node mine.json --runs required -q 2>/dev/null | unwrap | pick -o 'no node ever answered client program 1|UNDECIDED|PASSED'
@@ -162,7 +162,7 @@ Without the program, the check is off, and the defect does not count as fixed.
   UNDECIDED
   [1]
 
-## No server that fails all writes gets a pass
+## No server that fails all writes gets a pass (all)
 
 refuser.c says how each of these fails. The test ends after one run without faults.
 
@@ -244,7 +244,7 @@ The server is not blamed if a program has stopped asking, or if its output waits
   did not check that it makes progress
   AS EXPECTED
 
-## A program that crashes or hangs does not accuse the server
+## A program that crashes or hangs does not accuse the server (all)
 
   $ alone "$(program crash)"; failure calm.json; run calm.json -q >/dev/null
   contract.client_program_crashed
@@ -263,7 +263,7 @@ The server is not blamed if a program has stopped asking, or if its output waits
   exits with 0
   AS EXPECTED
 
-## One program prepares the cluster, and another uses its files after each start
+## One program prepares the cluster, and another uses its files after each start (all)
 
   $ beside "$(program unseal '{node}' '"after_start": true')" '"form": {"program": "./client init {nodes}"},'
   $ RAFTSIM_PRINTS=1 run crash.json --set duration=2s | pick -o '(same|other) secret [0-9]|^AS EXPECTED' | sort

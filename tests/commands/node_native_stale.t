@@ -12,7 +12,7 @@ answers reads from what it has committed.
   $ script() { scenario '"workload": {"clients": 0}, "expect": {"progress_within": "2s"'"$2"'}, "faults": ['"$1"']' >script.json; }
   $ leads='{"at": "0s", "expire_timer": 1}'
 
-## An old value is excused, also from a node that stays cut off to the end
+## An old value is excused, also from a node that stays cut off to the end (all)
 
   $ script "$leads"', {"at": "200ms", "propose": {"to": 1, "key": "a"}}, {"at": "300ms", "isolate": 3},
   >   {"at": "400ms", "propose": {"to": 1, "key": "a"}}, {"at": "500ms", "read": {"to": 3, "key": "a"}}' ', "despite_faults": true'

@@ -13,7 +13,7 @@ The native kit starts a server as people do: behind env, behind a script that en
   $ prints() { RAFTSIM_PRINTS=1 run "$@" | sed -n "s,$(pwd -P)/,,g; s/^node 1: says //p"; }
   $ error() { refused run | sed "s/^raftsim: --node '[^']*': //; s,$(pwd -P)/,,; s,$PWD/,,"; }
 
-## A server runs behind env and behind a shell, and its runs repeat
+## A server runs behind env and behind a shell, and its runs repeat (all)
 
   $ starts 'env A=1 my-server'; verdict --double-check 1
   AS EXPECTED

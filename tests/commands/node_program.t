@@ -21,7 +21,7 @@ This is the interpreter itself, since a wrapper of it takes long to start.
   ? Durable before Acknowledged (paper, Figure 2)
   AS EXPECTED
 
-## The step of a program that was wrong is named
+## The step of a program that was wrong is named (all)
 
 This is the template, but a follower always replaces what it has.
 
@@ -33,7 +33,7 @@ This is the template, but a follower always replaces what it has.
   $ grep -c ' deletes entry 16 .* Node [0-9] breaks it in step ' out
   1
 
-## A sweep runs its seeds one by one, because a run takes seconds
+## A sweep runs its seeds one by one, because a run takes seconds (all)
 
   $ raftsim sweep x.json --seeds 1..3 --node "sh $follower" --json r &>out
   [1]
@@ -50,7 +50,7 @@ Inputs and answers take turns there.
   $ sed -n 'p;n' all | python3 $template | diff answers - && wc -l <answers
   2
 
-## A name, a path and a command line are told apart
+## A name, a path and a command line are told apart (all)
 
   $ cp $follower own; chmod +x own; run x.json --node ./own | pick -o 'no leader' | uniq
   no leader
@@ -68,7 +68,7 @@ Inputs and answers take turns there.
   raftsim: --node ./x.txt: it is not a shared object. If it is a program, make it executable and give a path with a '/', or give it with its interpreter, as in --node 'ruby my_raft.rb'.
   [2]
 
-## A program that does not keep to the protocol is named
+## A program that does not keep to the protocol is named (all)
 
   $ does() { DOES="case \$input in *node??1,*) $1 ;; esac" run x.json --json --node "sh $follower" |
   >   pick -o '"contract":"([^"\\]|\\.)*"'; }
@@ -197,7 +197,7 @@ Ctrl-C and timeout(1) reach all processes of a group.
   $ tail -n 3 out | pick -o INTERRUPTED
   INTERRUPTED
 
-## A program goes the whole way, as any other node
+## A program goes the whole way, as any other node (all)
 
   $ export DOES='[ $n -lt 3 ] || { echo late >&2; exit 7; }'
   $ ended() { unwrap | pick -o 'node .: the program ended with exit code 7: late' | sed -n 1p; }
@@ -235,7 +235,7 @@ If it ends at some time of its own, that is what is wrong with it.
   the program ended with exit code 7
   [3]
 
-## A replay whose program is gone is an error
+## A replay whose program is gone is an error (all)
 
   $ cp $follower mine.sh; echo '{"description": "x", "duration": "500ms"}' >y.json
   $ run y.json --node 'sh mine.sh' --failures f >out; rm mine.sh
@@ -250,7 +250,7 @@ If it ends at some time of its own, that is what is wrong with it.
   node 1: SEND to 0, which is not another node; nodes are 1 to 3
   [3]
 
-## What can be understood is taken
+## What can be understood is taken (all)
 
   $ sed 's/randint(least, most)/uniform(least, most)/; s/"term": self.term})/"term": self.term, "command": None})/
   > s/"kind": kind,/& "own": "\\0\\ud800",/; s/"vote": self.vote,/"vote": self.vote or None, "commit": self.commit,/
@@ -358,7 +358,7 @@ Another node stays in the command that repeats the run.
   It was not run
   It was not run
 
-## A storm of messages ends the run long before there are a million
+## A storm of messages ends the run long before there are a million (all)
 
   $ echo '{"description": "x", "workload": {"clients": 0}}' >storm.json
   $ DOES='[ $n != 1 ] || { me=${input#*\"node\":}; m="{\"to\":$((${me%%,*} % 3 + 1)),\"kind\":\"other\"}"; }
@@ -367,7 +367,7 @@ Another node stays in the command that repeats the run.
   it sends while 10020 messages
   [3]
 
-## No reason is made up for what a program does at a timer
+## No reason is made up for what a program does at a timer (all)
 
 With threads, a timer can be the end of a pause. Here a candidate asks again in its term,
 and a leader follows a later term.
@@ -394,7 +394,7 @@ and a leader follows a later term.
   $ raftsim explain x.json --node 'sh late.sh' | unwrap | pick -o 'steps down as leader of term 1:?'
   steps down as leader of term 1
 
-## Many messages are no storm if commands cause them
+## Many messages are no storm if commands cause them (all)
 
 This leader sends 3,000 for each, over a slow link.
 

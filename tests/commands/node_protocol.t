@@ -210,7 +210,7 @@ A follower whose disk hangs acknowledges what it has not stored.
   "verdict":"as_expected"
   "verdict":"as_expected"
 
-## A removed node does not keep clients from the leader
+## A removed node does not keep clients from the leader (all)
 
 Node 2 names node 1 for ever. That one knows no leader, and a client then tries the next node.
 
@@ -307,7 +307,7 @@ Nor does raftsim see how far a learner has come.
   lacks pre_vote (optional), check_quorum (optional)
   leaders 1 elected, highest term 4
 
-## Its own timeouts set the speed of its clock
+## Its own timeouts set the speed of its clock (all)
 
 They are 1 to 2 s, and a leader is elected as soon as for any other node.
 
@@ -337,7 +337,7 @@ A swarm names nodes that only its larger clusters have.
   cluster 3 nodes
   [1]
 
-## Labels and texts of messages are in the trace
+## Labels and texts of messages are in the trace (all)
 
   $ story '"faults": []'; run opaque --trace - | pick -o 'other.*vote_request.*' | sed -n 1p
   other: vote_request, term 1

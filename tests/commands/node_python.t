@@ -165,7 +165,7 @@ It is no sign of a defect if a timer is cancelled, or if an exception leaves a `
   $ raftsim explain quiet.json --node ./mine.py 2>&1 | unwrap | pick -o 'keeps catching [A-Za-z]*'
   keeps catching KeyError
 
-## A rule is checked without the messages
+## A rule is checked without the messages (all)
 
   $ changed 's/if reply\["ok"\] and self.term ==/if self.term ==/'
   $ raftsim explain test/elections --seed 1 --set host.preempts=false --node ./mine.py --json | pick -o '"rule":"[a-z_]*"' | uniq
@@ -259,7 +259,7 @@ A follower stores its log, but not its term.
   "check":"durable_before_acknowledged.term_forgotten"
   [1]
 
-## A vote that is carried into a later term does not hide the votes before it
+## A vote that is carried into a later term does not hide the votes before it (all)
 
   $ changed 's/^ *reply = {"term.*/&; self.term += self.me == 2/'
   $ scenario '"workload": {"clients": 0}, "expect": {"progress_within": "never"}, "faults": [
@@ -268,7 +268,7 @@ A follower stores its log, but not its term.
   1 elected
   AS EXPECTED
 
-## Calls that time out long before an election are no stall
+## Calls that time out long before an election are no stall (all)
 
 An answer takes 0.4 s by the Raft's clock. The network is faster after the duration.
 
@@ -449,7 +449,7 @@ Its text does not tell causes apart.
   $ glue 's/self.raft.submit/self.raft.put/'
   each call of propose() raised AttributeError in mine.py:20 in propose: 'Raft' object has no attribute 'put'
 
-## An import that would be the same on all nodes is refused
+## An import that would be the same on all nodes is refused (all)
 
   $ imports() { glue "1a import random, threading, uuid; $1"; }
   $ imports 'random.random()'
@@ -492,7 +492,7 @@ Its text does not tell causes apart.
   mine.py:11, in Threaded.start.<locals>.spin
   has a thread that has run for 3 s (RAFTSIM_STEP_SECONDS) without blocking
 
-## The cost of a run counts its starts, and names a thread that polls
+## The cost of a run counts its starts, and names a thread that polls (all)
 
   $ raftsim help example-node >my_node.py
   $ raftsim help example | sed 's/time.sleep(left_s.*/time.sleep(HEARTBEAT_S if self.role == "leader" else 0.01)/' >my_raft.py

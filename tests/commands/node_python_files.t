@@ -126,7 +126,7 @@ second one after each crash. `$early` runs before the lives, `$setup` in the fir
   your Raft looks for state while it is imported
   $ ls
 
-## State on the real disk is refused
+## State on the real disk is refused (all)
 
   $ echo 7 >state
   $ lives 'Path("state").write_text(Path("state").read_text())' ''

@@ -33,7 +33,7 @@ tests/python/ordinary.
   >   raftsim run test/unsynced --portable --node "$newer ../tests/python/threaded.py" 2>&1 | tail -n 1 | unnamed
   > }
 
-## Threads and the language are as without the kit
+## Threads and the language are as without the kit (all)
 
   $ kit language.py | tee simulated
   bases: ('LEADER', True, True, False)
@@ -85,7 +85,7 @@ tests/python/ordinary.
   >   rich.logging rpyc sqlalchemy.orm tornado.web trio twisted.internet.reactor uvicorn websockets.server yaml
   end: all were tried
 
-## A thread that the import of a library starts runs in each life
+## A thread that the import of a library starts runs in each life (all)
 
   $ mkdir site-packages; cat >site-packages/cleaner.py <<'END'
   > import threading
@@ -96,7 +96,7 @@ tests/python/ordinary.
   $ EARLY=1 PYTHONPATH=$PWD/site-packages plan=crash.json kit "$PWD/mine.py" | uniq -c | awk '{ print ($1 > 1), $2, $3 }'
   1 cleaner: runs
 
-## A private module of Python may be imported before the kit
+## A private module of Python may be imported before the kit (all)
 
 sysconfig loads one that is not in Python's list of its modules.
 
@@ -105,7 +105,7 @@ sysconfig loads one that is not in Python's list of its modules.
   $ scripts=. kit mine.py
   it: runs
 
-## Each life has its own process id, and the earlier ones are gone
+## Each life has its own process id, and the earlier ones are gone (all)
 
   $ cat >mine.py <<'END'
   > import os, pathlib
@@ -127,7 +127,7 @@ A signal that ends the process is still a crash.
   $ kit "$PWD/mine.py" | unwrap | pick -o 'it ended or signalled a process' | uniq
   it ended or signalled a process
 
-## The kit's gRPC
+## The kit's gRPC (all)
 
   $ plan=longer.json kit grpc_probes.py
   replies: ('a', '', 'b', 'OK')
@@ -227,7 +227,7 @@ A signal that ends the process is still a crash.
   end: all probes have run
   $ plan=longer.json kit grpc_probes.py | diff real -
 
-## gRPC copes with a machine that loses its power
+## gRPC copes with a machine that loses its power (all)
 
 Node 2 is silent from 1 s to 10 s of the nodes' clocks.
 
@@ -257,7 +257,7 @@ Node 2 is silent from 1 s to 10 s of the nodes' clocks.
   $ kit "$PWD/mine.py"
   reply: b'aa'
 
-## A call of gRPC that the network fails only ends its thread, and another error is a finding
+## A call of gRPC that the network fails only ends its thread, and another error is a finding (all)
 
   $ cat >mine.py <<'END'
   > import grpc, sys, threading
@@ -294,7 +294,7 @@ Node 2 is silent from 1 s to 10 s of the nodes' clocks.
   $ uses 'import os, psutil' 'assert psutil.pid_exists(os.getpid())' 'psutil.Process()'
   psutil.Process() cannot be simulated; it is used in mine.py:3 in <module>. In start(), replace it by a mock.
 
-## A mock can still take the place of gRPC
+## A mock can still take the place of gRPC (all)
 
   $ printf '%s\n' 'import sys, unittest.mock' 'sys.modules["grpc"] = unittest.mock.MagicMock()' \
   >   'import grpc' 'print("channel:", type(grpc.secure_channel("a:1")).__name__)' >mine.py

@@ -79,7 +79,7 @@ What packaged servers need of the native kit.
   $ prints
   node 1: YQ== YWI= YWIx 6e31 2 31 {hex: a}
 
-## A value that a reply has encoded is checked
+## A value that a reply has encoded is checked (all)
 
   $ checked() { run short.json | pick -o 'holds +Linearizability|^AS EXPECTED' | tr -s ' '; }
   $ for form in base64 hex; do

@@ -189,7 +189,7 @@ After many right values, that is the server's defect.
   FAILED: linearizability was violated
   [1]
 
-## A store that applies nothing when it is alone has a defect
+## A store that applies nothing when it is alone has a defect (all)
 
   $ sed -i 's/^        self.apply()/        self.peers and self.apply()/' store_raft.py
   $ scenario '"nodes": 1, '"$clients" >alone.json

@@ -8,7 +8,7 @@ An adapter that prints, crashes, hangs, leaks or has a sanitizer, in each comman
   $ place() { pick '^(In step|When it|The memory|No node|=>)'; }
   $ sites() { with sweep s.json --seeds 1..8 -j 1 --json r.json >/dev/null; members site <r.json | sort -u | sed -E 's/:[0-9]+/:N/g'; }
 
-## What nodes print reaches no report
+## What nodes print reaches no report (all)
 
   $ build; raftsim run s.json --node ./u.so --json --trace quiet | members hash >hash
   $ export UNRULY_PRINTS=1
@@ -61,7 +61,7 @@ It is shown on request, with its node and its step.
   step 11: red ?]0;title?
   [3]
 
-## A crash has its node, its step and its stack
+## A crash has its node, its step and its stack (all)
 
   $ build; UNRULY=assert with run s.json | pick -v '^[0-9]+ '
   s.json, seed 1: node 2 ended its process in step 11 at 0.600000 s: killed by SIGABRT: Assertion `node->random % 2 == 0' failed (--node ./u.so)
@@ -101,7 +101,7 @@ Without -g, it has its functions.
   in step
   [3]
 
-## Each command shows the stack
+## Each command shows the stack (all)
 
   $ build; export UNRULY=call
   $ with sweep s.json --seeds 1..2 --failures f | pick 'seed [12]:|>'
@@ -147,7 +147,7 @@ Without -g, it has its functions.
   BROKEN: Node 2 aborts in die
   [1]
 
-## A saved crash stays the same when its line moves, and is not another one
+## A saved crash stays the same when its line moves, and is not another one (all)
 
   $ build; export UNRULY=assert; with run s.json --failures f >/dev/null
   [3]
@@ -233,7 +233,7 @@ Earlier releases saved no site.
   STILL FAILING in the same way (--node ./u.so)
   [3]
 
-## The limit on memory is reported as that, and repeats
+## The limit on memory is reported as that, and repeats (all)
 
   $ build; export UNRULY=leak-all
   $ with sweep s.json --seeds 1..2 -j 1 --max-memory 256MiB | tee out | pick 'limit|>'

@@ -52,7 +52,7 @@ If raftsim is the storage, the checksums are its own.
   $ adapted --set workload.rate=null
   {'value_bytes': 8} None {'keeps_promises': True, 'elections_at_most': 0} None
 
-## A setting that cannot take effect is refused
+## A setting that cannot take effect is refused (all)
 
   $ sed 's/"stays_alive": True/&, "min_nodes": 3/' ../tools/nodes/template.py >three.py; scenario >s.json
   $ refused raftsim run s.json --portable --node "$python -S three.py" --set nodes=2

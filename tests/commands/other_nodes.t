@@ -81,7 +81,7 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
   $ refused raftsim run s.json --election-timeout 2h
   raftsim: --election-timeout '2h': expected a duration from 1ms to 1h, such as 1.5s
 
-## Every shipped scenario stays valid when it is scaled
+## Every shipped scenario stays valid when it is scaled (all)
 
   $ for timeout in 15ms 1h; do
   >   raftsim run ../scenarios ../scenarios/test --election-timeout $timeout --portable --max-steps 1 --json 2>&1 |
@@ -122,7 +122,7 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
   $ raftsim run m.json --node ../build/tests/variants/configuration-begins-a-term.so -q
   1 of 1 scenario as expected (--node ../build/tests/variants/configuration-begins-a-term.so)
 
-## A node that hides its commits may first show as leader what it learned as a follower
+## A node that hides its commits may first show as leader what it learned as a follower (all)
 
   $ raftsim run swarm-timing --seed 9 --portable --rules --node ../build/tests/variants/late-acknowledgement.so -q | unnamed
   1 of 1 scenario as expected

@@ -28,7 +28,7 @@ divides its seed. `old` saves its failure as such a raftsim did.
   $ ls f
   one-1.json
 
-## The search saves the same failure, which repeats
+## The search saves the same failure, which repeats (all)
 
   $ old
   one-1.json
@@ -59,7 +59,7 @@ Another crash is not the same check.
   FAILS DIFFERENTLY (--node ./picky) The saved run no longer repeats, because raftsim has changed: the file is from a version that simulated streams, files and clocks in another way. A search of its scenario did not find the same failure in 3 runs, with the seeds from 2 on. 3 of them failed differently. The recorded failure was: node 1: the program crashed: KeyError
   [3]
 
-## Only a node that makes system calls depends on the version
+## Only a node that makes system calls depends on the version (all)
 
   $ CALLS=false old
   one-1.json
@@ -93,7 +93,7 @@ Another crash is not the same check.
   corpus: 1 kept failure replayed: 1 outdated; 1 of them fails
   [1]
 
-## The other commands say that raftsim has changed
+## The other commands say that raftsim has changed (all)
 
   $ old
   one-1.json
@@ -147,7 +147,7 @@ Node 1 wins the first election with some seeds, so the replay itself or the sear
   raftsim has changed
   [1]
 
-## Version 3 differs only for a lab
+## Version 3 differs only for a lab (all)
 
   $ new; sed -i 's/"machine_version": [0-9]*/"machine_version": 3/' f/one-1.json
   one-1.json
@@ -159,7 +159,7 @@ Node 1 wins the first election with some seeds, so the replay itself or the sear
   "raftsim_changed":true
   [1]
 
-## Versions 3 and 4 differ for the Python kit only if threads may be held
+## Versions 3 and 4 differ for the Python kit only if threads may be held (all)
 
   $ new; sed -i 's/"machine_version": [0-9]*/"machine_version": 3/' f/one-1.json
   one-1.json

@@ -27,7 +27,7 @@ It crashes then with ERROR if FAILS divides its seed. `rate` gives a saved failu
   UNDECIDED: the run took another way
   in 19 runs
 
-## The search is as long as the rate needs
+## The search is as long as the rate needs (all)
 
   $ rate 30 5; answer
   FIXED: its scenario no longer fails
@@ -49,7 +49,7 @@ It is as long with several workers, and finds the same seed first.
   "runs":3
   [3]
 
-## A rate shows nothing if it is too low, or was measured under other conditions
+## A rate shows nothing if it is too low, or was measured under other conditions (all)
 
   $ rate 2 2; answer --search 30
   UNDECIDED: the run took another way
@@ -65,7 +65,7 @@ It is as long with several workers, and finds the same seed first.
   in 30 runs
   but with other timeouts
 
-## A defect that has moved, or has another symptom, is not fixed
+## A defect that has moved, or has another symptom, is not fixed (all)
 
   $ rate 20 5; FAILS=7 answer
   STILL FAILING with another seed

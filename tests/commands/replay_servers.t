@@ -15,7 +15,7 @@ runs fail because the file reads other keys than it writes.
   $ replay() { raftsim replay f/short-1.json --search 0 --json "$@" | members same_hash; }
   $ plain() { sed -E "s#$PWD/##; s/server-[0-9a-f]{16}/server-HASH/"; }
 
-## The failure is replayed with the text that it holds
+## The failure is replayed with the text that it holds (all)
 
   $ save
   short-1.json
@@ -49,7 +49,7 @@ A path selects today's file.
   [1]
   $ cmp f/short-1.json again/short-1.json
 
-## A text from elsewhere runs only with the user's consent
+## A text from elsewhere runs only with the user's consent (all)
 
   $ save; change f/short-1.json
   short-1.json
@@ -68,7 +68,7 @@ The consent is for that text alone.
   $ echo >>"$copy"; refused raftsim replay f/short-1.json | tail -n 1
   raftsim: cannot write that copy; set XDG_STATE_HOME to an empty folder
 
-## A text that a release has shipped needs no consent of its own
+## A text that a release has shipped needs no consent of its own (all)
 
   $ save; rm -r state
   short-1.json

@@ -19,7 +19,7 @@ The fate of a write across changes of leader, on a service that relays writes an
   FAILED: linearizability was violated
   [1]
 
-## A follower relays a write again, because the answer was lost
+## A follower relays a write again, because the answer was lost (all)
 
   $ verdict request-relayed; verdict request-relayed relays_again
   AS EXPECTED

@@ -88,7 +88,7 @@ This run ends before any answer.
   0
   [1]
 
-## It lists and saves only some failures that are alike
+## It lists and saves only some failures that are alike (all)
 
   $ run unmet.json --seeds 1..30 --failures f | grep -c ', seed '; ls f | wc -l
   10

@@ -131,7 +131,7 @@ The part of the scenario that a setting leads to, as a saved failure holds it.
   $ refused raftsim explain f/good-1.json --set nodes=5
   raftsim: f/good-1.json is a saved failure, which already holds the seed, what was left out and what was expected; leave --set out
 
-## Every command that runs a scenario takes it
+## Every command that runs a scenario takes it (all)
 
   $ set -- --set expect.elections_at_most=0 --set expect.elections_at_least=null
   $ raftsim explain good.json "$@" --json | members verdict

@@ -40,7 +40,7 @@ In lease.json, a clock drifts by more than leases allow; seed 3 shows a stale re
   0
   [1]
 
-## A small scenario is as small as it gets
+## A small scenario is as small as it gets (all)
 
   $ few 2>/dev/null; raftsim shrink min.json -o less.json 2>&1 | pick 'from . steps'
   not shrunk: from 4 steps to 4 and 1 action; any seed reproduces it
@@ -131,11 +131,11 @@ The control is a command; one that fails as well; one that does not exist.
   $ raftsim shrink split.json --time 10m 2>&1 >/dev/null | unwrap | pick -o 'split.json, seed 1: expectation .* from '
   split.json, seed 1: expectation (raftsim's built-in library) from
 
-## The result is the same whatever the number of jobs
+## The result is the same whatever the number of jobs (all)
 
   $ few -j 1 2>/dev/null; mv min.json one.json; few -j 3 2>/dev/null; cmp one.json min.json
 
-## It takes a saved failure
+## It takes a saved failure (all)
 
   $ raftsim run few.json --seed 3 --failures f >/dev/null
   [1]

@@ -76,7 +76,7 @@ The topic `size`: large values, many waiting requests and a long lag.
   FAILED: committed_on_quorum was violated
   [1]
 
-## Glue that cuts large values gets none, and the verdict says so
+## Glue that cuts large values gets none, and the verdict says so (all)
 
   $ check() {
   >   sed '1a"environment": {"DEFECT": "'"$1"'"},' ../build/tests/nodes/native/with_state.json >mine.json
@@ -88,7 +88,7 @@ The topic `size`: large values, many waiting requests and a long lag.
   UNDECIDED: 1 run
   [1]
 
-## The verdict also says so if a stated limit rules them out
+## The verdict also says so if a stated limit rules them out (all)
 
   $ limited() {
   >   sed '1a"max_command_length": '$1',' ../build/tests/nodes/native/with_state.json >mine.json

@@ -150,7 +150,7 @@ A vote that is cleared for a new term is none of these, nor is one that only a l
         threaded_raft.py:N, in Raft.append
         >     self.log.append([self.term, command])
 
-## A crash names the statement that raised
+## A crash names the statement that raised (all)
 
   $ raft 's/self.votes.add(voter)/self.votes.append(voter)/'
   $ found $churn | sed -n '2,4p; />/p'

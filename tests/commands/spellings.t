@@ -3,7 +3,7 @@ Other spellings in scenarios, and the advice for what is still refused.
   $ other=../tests/good_scenarios/other_spellings.json
   $ says() { echo "$1" | refused raftsim check - | sed '/^Examples/,$d' | cut -d: -f3-; }
 
-## Other spellings give the same runs as the standard ones
+## Other spellings give the same runs as the standard ones (all)
 
   $ cat >standard.json <<'END'
   > {"nodes": 5, "duration": "4s", "workload": {"clients": 2},

@@ -59,7 +59,7 @@
   $ refused raftsim sweep some.json --seeds 1..99 --failures good.json | pick 'cannot'
   raftsim: cannot keep failures in 'good.json': Not a directory
 
-## It sums up
+## It sums up (all)
 
   $ sweep good.json --seeds 1..60
   good.json: 60 of 60 seeds as expected (1 to 60)
@@ -257,7 +257,7 @@ The limit of memory is one of address space, in KiB.
   524288
   1953125
 
-## It stops after enough failures
+## It stops after enough failures (all)
 
 It stops after the whole batch, so that the number of workers does not matter.
 

@@ -34,7 +34,7 @@ As if the code had changed: a failure is gone, or another one, or another run co
   $ raftsim help sweep | pick -o 'already there before the first seed'
   already there before the first seed
 
-## It says what became of each failure
+## It says what became of each failure (all)
 
   $ keep; fix 14; fix 21; fix 36; again | pick 'some-14|Fixed'
   corpus, some-14.json: fixed; it was: expectation: /expect/commits_at_least
@@ -64,7 +64,7 @@ As if the code had changed: a failure is gone, or another one, or another run co
   $ mkdir -p c; echo x >c/notes; echo y >c/.hidden.json; again | pick '^corpus: '
   corpus: 0 kept failures replayed
 
-## Scenarios with the same name keep their own failures
+## Scenarios with the same name keep their own failures (all)
 
   $ mkdir a b; cp some.json a; sed s/43/44/ some.json >b/some.json
   $ for folder in a b b; do
@@ -121,7 +121,7 @@ Another failure of the same seed takes no file away.
   corpus, good-1.json: still failing: undecided, stopped by --max-steps
   [1]
 
-## It refuses what is not a failure
+## It refuses what is not a failure (all)
 
   $ loud() { raftsim sweep good.json --seeds 1..2 "$@"; }
   $ keep; cp good.json c; refused loud --corpus c
@@ -144,7 +144,7 @@ Then it runs and saves nothing.
   [2]
   $ diff -r c before
 
-## It survives the workers that replay
+## It survives the workers that replay (all)
 
   $ replaying() { program w "case \$* in replay*$1*) $2 ;; esac" 'exec raftsim "$@"'; }
   $ with_it() { again --command ./w "$@"; }
@@ -175,7 +175,7 @@ Then it runs and saves nothing.
   [130]
   $ has_ended begun
 
-## A run that died is replayed by its seed
+## A run that died is replayed by its seed (all)
 
   $ save() { rm -rf c; sweep good.json --seeds 1..3 --corpus c "$@" >/dev/null || [ $? = 3 ]; }
   $ worker 2 'die SEGV'; save --command ./worker
@@ -199,7 +199,7 @@ So is one that was not reproducible, and twice.
   $ again | pick '^corpus, '
   corpus, good-2.json: undecided: it did not fail, but the file has no steps to compare the run with; it was: the run does not repeat
 
-## A sweep and replay agree on a failure in each state
+## A sweep and replay agree on a failure in each state (all)
 
 The file of a worker that died has no steps. A pipe is not a saved failure for either command.
 
@@ -225,7 +225,7 @@ A merged report keeps the doubt, even if a report of an older release says "fixe
   $ sed 's/"state":"undecided"/"state":"fixed"/' r >older
   $ raftsim merge older r --json m >/dev/null; raftsim merge r older --json n >/dev/null; cmp m r && cmp n r
 
-## The corpus is in the reports
+## The corpus is in the reports (all)
 
   $ sweep good.json --seeds 1..2 --json - | grep -c corpus
   0
@@ -266,7 +266,7 @@ They are the same whatever the number of workers.
   same
   same
 
-## The corpus of shards is merged
+## The corpus of shards is merged (all)
 
   $ part() { sweep good.json --seeds 1..50 --corpus c "$@" >/dev/null || [ $? = 1 ]; }
   $ merge() { raftsim merge "$@" >/dev/null || [ $? = 1 ]; }

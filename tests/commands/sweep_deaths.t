@@ -106,7 +106,7 @@ does it again.
   good.json, seed 30: killed by SIGINT
   [3]
 
-## A refusal is not the failure of one seed, but of all that would come
+## A refusal is not the failure of one seed, but of all that would come (all)
 
   $ with() { refused raftsim sweep good.json --seeds 1..60 --command $1 | pick 'refuse|changed'; }
   $ program w 'echo I refuse >&2' 'exit 2'; with ./w
@@ -128,7 +128,7 @@ does it again.
   seed 1: killed by SIGKILL
   [3]
 
-## A worker of the built-in node takes no batch with it
+## A worker of the built-in node takes no batch with it (all)
 
 These run batch after batch. Whatever kills one, the node did not.
 

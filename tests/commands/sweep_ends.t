@@ -2,7 +2,7 @@ A sweep that is interrupted: it ends in good order, and tells what it has.
 
   $ . ../tests/commands/sweeps.sh
 
-## It writes its reports at Ctrl-C
+## It writes its reports at Ctrl-C (all)
 
 It would go on for hours; the signal comes when two batches are told.
 
@@ -43,7 +43,7 @@ What is missing is told, and `merge` gets what was run.
   [1]
   $ [ $(grep -c seed merged) = $(grep -c seed out) ]
 
-## It ends its workers, which might hang for ever
+## It ends its workers, which might hang for ever (all)
 
   $ interrupted() {
   >   rm -f begun; worker 30 "$1"
@@ -63,7 +63,7 @@ Here it waits for the last steps of one that died.
   INTERRUPTED: these are the runs so far
   1
 
-## It goes on ignoring a signal that was ignored
+## It goes on ignoring a signal that was ignored (all)
 
 A script that runs it with '&' and is interrupted ends alone.
 

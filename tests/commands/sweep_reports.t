@@ -2,7 +2,7 @@ The reports of a sweep: JSON, JUnit's XML, and what GitHub is told.
 
   $ . ../tests/commands/sweeps.sh
 
-## JSON
+## JSON (all)
 
   $ json() { sweep "$@" --json - | sed -E 's/[0-9a-f]{16}/H/g; s/("raftsim":")[^"]*/\1V/'; }
   $ json good.json --seeds 1..60
@@ -36,7 +36,7 @@ Nothing of an old file is left, nor anything beside it.
   PASSED: 2 runs (raftsim's built-in library)
   [2]
 
-## JUnit
+## JUnit (all)
 
 A scenario has the same class and name in each commit, whatever the seeds. There is a
 time, because readers calculate with it.
@@ -106,7 +106,7 @@ time, because readers calculate with it.
   </testsuite>
   </testsuites>
 
-## GitHub gets annotations
+## GitHub gets annotations (all)
 
   $ sweep some.json --seeds 14..14 | grep -c ::error
   0
@@ -133,7 +133,7 @@ Its runner removes the workspace only from absolute paths.
   ::error file=WORKSPACE/some.json,title=raftsim%3A seed 14::/expect
   [1]
 
-## GitHub gets a summary
+## GitHub gets a summary (all)
 
 It adds to what earlier steps wrote.
 

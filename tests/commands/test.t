@@ -155,7 +155,7 @@ The lines of causes, without the numbers that depend on the swarms.
   $ pick -o '<property name="[a-z]*" value="[^"]*"' <junit.xml
   <property name="implementation" value="--node ../build/tests/tick.so"
 
-## Runs in which no fault could stay are counted, and --set may name nodes
+## Runs in which no fault could stay are counted, and --set may name nodes (all)
 
   $ check --node $tick --runs 15 --set network.drop=1% --set 'disk.by_node=[{nodes:3,fsync:1ms}]' --json 1.json | pick '^minority-down|^UNDECIDED'
   minority-down not tested no fault could stay in any of its 2 runs
@@ -214,13 +214,13 @@ This Raft declares transfers, and refuses each.
   27 of 59 rules are off
   [1]
 
-## What a node hides is named
+## What a node hides is named (all)
 
   $ check --node $variants/vote-not-saved-and-mute.so --runs 1 | unwrap | pick -o 'Not checked[^:]*:[a-z_, ]*'
   Not checked with this node ('raftsim run' says why): election_safety, leader_append_only, leader_completeness, one_vote_per_term, monotonic_term, monotonic_commit, durable_before_acknowledged, configuration_matches_log
   [1]
 
-## An unsafe Raft has a cause with files, and commands that work
+## An unsafe Raft has a cause with files, and commands that work (all)
 
   $ check --node $variants/logged-twice.so --runs 8 >out
   [1]
@@ -240,7 +240,7 @@ This Raft declares transfers, and refuses each.
   STILL FAILING in the same way (--node ../build/tests/variants/logged-twice.so)
   [1]
 
-## A failure that is not smaller is not called shrunk
+## A failure that is not smaller is not called shrunk (all)
 
   $ check --node $variants/logged-twice.so --runs 1 --json r.json >/dev/null
   [1]
@@ -431,7 +431,7 @@ One counts answers of its earlier term, and one keeps what it knew of its follow
   [1] allowed: died
   PASSED: 118 runs; 1 check waived by --allow, which ended 111 runs early
 
-## A broken contract and a hang are broken too
+## A broken contract and a hang are broken too (all)
 
   $ DOES='[ $n = 1 ] || echo nonsense' check --node "$follower" --runs 1 --no-shrink | causes
   [1] BROKEN: contract.step_refused_input
@@ -494,7 +494,7 @@ That finds a stall which does not repeat.
   "verdict":"not_repeatable"
   [3]
 
-## A run that is not reproducible is found
+## A run that is not reproducible is found (all)
 
   $ ln -s ../scenarios raftsim-scenarios; cp ../build/tests/raftsim-unrepeatable .
   $ ./raftsim-unrepeatable test -qv --runs 50 | pick '^\[|^determinism'

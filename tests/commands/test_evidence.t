@@ -18,7 +18,7 @@ What a verdict of `raftsim test` rests on, and when it is printed.
   >   done
   > }
 
-## The count of a property is the sum over the runs, in every report
+## The count of a property is the sum over the runs, in every report (all)
 
   $ raftsim test --node ./tick.so --runs 2 --json r.json --junit r.xml -qv >out
   [1]
@@ -58,7 +58,7 @@ What a verdict of `raftsim test` rests on, and when it is printed.
   churn passed 1 run Each leader is deposed after a few commands, so logs diverge and replies come late.
   4 rules of Raft could not be checked
 
-## A failure is repeated by the command with its scenario and seed
+## A failure is repeated by the command with its scenario and seed (all)
 
   $ repeats --node ./logged-twice.so --runs 1
   raftsim run test/churn --seed 1 --node ./logged-twice.so --portable
@@ -94,7 +94,7 @@ The node notes what has been printed when it is started for shrinking, whose fol
   Next: raftsim explain raftsim-failures/shrunk/churn-3.json --node my_node.py
   FAILED: 1 cause in 3 runs; 15 topics not reached (--node my_node.py)
 
-## A long search shows its first cause at once, and then goes on as if it had not
+## A long search shows its first cause at once, and then goes on as if it had not (all)
 
   $ in_background raftsim test --node ./logged-twice.so --time 1h >out 2>err
   $ await grep -q 'goes on' err; interrupt
@@ -111,7 +111,7 @@ The node notes what has been printed when it is started for shrinking, whose fol
   [1]
   $ cmp r.json r-q.json; ls tmp
 
-## A verdict says that shrinking was cut short, and how to go on
+## A verdict says that shrinking was cut short, and how to go on (all)
 
   $ raftsim test --node ./logged-twice.so --runs 1 --json r.json >/dev/null
   [1]
@@ -132,7 +132,7 @@ The node notes what has been printed when it is started for shrinking, whose fol
   $ raftsim test --runs 1 -q >/dev/null
   [1]
 
-## A run that a flood has stopped leaves the test undecided, and accuses no node
+## A run that a flood has stopped leaves the test undecided, and accuses no node (all)
 
   $ raftsim test --node ./tick.so --runs 45 --json r.json -q
   PASSED: 45 runs (--node ./tick.so)
@@ -159,7 +159,7 @@ The node notes what has been printed when it is started for shrinking, whose fol
   ALLOWED: expectation
   $ raftsim run leader-crash --allow contract.program_hung >out
 
-## Waived checks count once, decide the test, and pass no topic whose runs they all ended
+## Waived checks count once, decide the test, and pass no topic whose runs they all ended (all)
 
   $ raftsim test --node ./tick.so --runs 45 --json r.json -q >out
   $ rest='"allowed":true,"scenario":"churn","place":1,"seed":"1","steps":9,"text":"x","topics":{"churn":2}'

@@ -63,7 +63,7 @@ It stays that short with many findings and long names, and its last line keeps t
   UNDECIDED: 5 runs; 27 topics not reached (raftsim's built-in library)
   [1]
 
-## A failed test ends with its cause and a command that works
+## A failed test ends with its cause and a command that works (all)
 
   $ raftsim test --node ./logged-twice.so --runs 1 &>out; sed '/^    In step\|^    No line/,/^$/{/./d}' out; fits 23 <out
   UNSAFE: Node 1 logs what no client asked for
@@ -79,7 +79,7 @@ It stays that short with many findings and long names, and its last line keeps t
   FAILED: 1 cause in 1 run; 14 topics not reached (--node ./logged-twice.so)
   $ eval "$(sed -n 's/^Next: //p' out)" >/dev/null
 
-## The worst cause comes last, with as much source as fits
+## The worst cause comes last, with as much source as fits (all)
 
   $ raftsim test --node ./logged-twice.so --runs 1 --no-shrink --json r.json >/dev/null
   [1]

@@ -50,7 +50,7 @@ says so, and the time by its monotonic clock. With FRAGILE, it crashes if that g
   /faults/1: the step "clock" had no effect: this implementation does not have a time of day
   [1]
 
-## shrink keeps the sign, and says what happens
+## shrink keeps the sign, and says what happens (all)
 
   $ clock '"nemeses": [{"every": "300ms", "clock": {"nodes": "a node", "jump": "-8s"}}]'
   $ FRAGILE=1 raftsim shrink c.json --node ./calendar -j 1 --time 5m 2>/dev/null >small.json

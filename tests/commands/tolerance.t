@@ -195,7 +195,7 @@ The distant node comes to lead after the end, so its links heal. This Raft never
   everything heals
   after 0.600000 s
 
-## The end waits for a fault that waits for a leader
+## The end waits for a fault that waits for a leader (all)
 
   $ toy "$needs_all"
   $ scenario '"duration": "10ms", "faults": [{"at": "0s", "crash": "minority without leader"}],

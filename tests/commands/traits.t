@@ -98,7 +98,7 @@ A wrong numbering is still one.
   node 3 campaigns, and its vote in state() is 2. raftsim numbers nodes from 1
   [2]
 
-## A Raft may write 0 for no vote, and note its own only when it wins
+## A Raft may write 0 for no vote, and note its own only when it wins (all)
 
   $ threaded -e 's/"candidate", self.term + 1, self.me/"candidate", self.term + 1, None/' \
   >   -e 's/self.vote = request\["from"\]/self.role, self.vote = "follower", request["from"]/' \

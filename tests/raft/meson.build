@@ -52,3 +52,13 @@ test('pure', find_program('pure.sh'),
   args: [find_program('nm').full_path(), raft_library],
   suite: 'unit',
 )
+
+slow_units += {'raft': [
+  'raft_crowd/a_swap_with_a_crash_at_every_step',
+  'raft_crowd/safe_under_faults_and_live_after_them',
+  'raft_log/does_what_an_array_does',
+  'raft_memory/any_refused_request_changes_nothing',
+  'raft_message/what_is_accepted_is_what_encoding_gives',
+  'raft_quorum/what_is_counted_along_is_what_the_members_say',
+  'raft_snapshot_crash/all_that_three_files_may_leave',
+]}

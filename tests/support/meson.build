@@ -35,5 +35,5 @@ support = declare_dependency(
 
 test('runners', cram, args: [transcripts, files('runners.t')],
   depends: raftsim,
-  suite: ['commands', 'counts'],
+  suite: ['commands', 'slower', 'counts'],
 )

@@ -7,8 +7,8 @@ that ends with `exit 80` is left out. One that begins with `slow` is left out un
 sanitizers, except with `tools/test --long`.
 
 A title that ends in "(all)" or "(long)" names the option of tools/test that runs the
-case, and --quick leaves such cases out. Mark a case "(all)" if it takes over half a
-processor second, or needs Go or another package that tools/test installs only with --all.
+case, and --quick leaves such cases out. Mark a case "(all)" if it takes over a third of
+a processor second, or needs Go or another package that only --all installs.
 
 - raftsim and the mutants are on the PATH. ../scenarios, ../tests, ../tools and ../build
   lead to these folders.

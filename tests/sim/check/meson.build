@@ -15,3 +15,9 @@ units += {'sim_check': files(
   'test_checks.c',
   'test_exemptions.c',
 )}
+
+slow_units += {'sim_check': [
+  'broken_nodes/a_correct_node_holds_in_the_same_runs',
+  'broken_nodes/each_defect_has_a_story',
+  'broken_nodes/the_first_breach_of_a_run_is_not_missed',
+]}

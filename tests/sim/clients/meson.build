@@ -11,3 +11,9 @@ units += {'sim_clients': files(
   'test_script_clients.c',
   'test_waits.c',
 )}
+
+slow_units += {'sim_clients': [
+  'clients_judged/an_honest_map_is_linearizable',
+  'clients_judged/long_runs_keep_few',
+  'clients_judged/without_a_history_they_do_the_same',
+]}

@@ -3,3 +3,9 @@ units += {'sim_history': files(
   'test_linearizability.c',
   'test_linearizability_online.c',
 )}
+
+slow_units += {'sim_history': [
+  'linearizability/agrees_with_all_orders',
+  'linearizability/refuses_one_wrong_result',
+  'linearizability_online/keeps_few',
+]}

@@ -6,3 +6,9 @@ units += {'sim_run': files(
   'test_service.c',
   'test_simulation.c',
 )}
+
+slow_units += {'sim_run': [
+  'recording/a_long_run_is_read',
+  'recording/is_followed_without_the_seed',
+  'simulation/time_that_stands_still_is_found',
+]}

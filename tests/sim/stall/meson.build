@@ -4,3 +4,8 @@ units += {'sim_stall': files(
   'test_causes.c',
   'test_stall.c',
 )}
+
+slow_units += {'sim_stall': [
+  'missed/a_needless_election_and_a_vain_transfer_are_reported',
+  'missed/a_setting_that_is_in_the_way_is_named',
+]}

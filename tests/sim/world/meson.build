@@ -17,3 +17,10 @@ units += {'sim_world': files(
   'test_packets.c',
   'test_store.c',
 )}
+
+slow_units += {'sim_world': [
+  'broken_contract/a_correct_node_keeps_it_in_the_same_runs',
+  'cluster/done_means_applied',
+  'observers/leave_the_run_as_it_is',
+  'observers/what_stories_need_leaves_the_run_as_it_is',
+]}
