@@ -95,6 +95,12 @@ FAILURES = {
     },
 }
 
+# A run that passes, with thousands of messages, of which many are lost.
+LOSSY_PARTITION = {
+    "nodes": 5, "network": {"drop": "5%", "delay": "1ms..20ms"},
+    "faults": [{"at": "2s", "partition": [[1, 2], "rest"], "for": "3s"}],
+}
+
 # For each mutant's name, a scenario that exposes its bug.
 DEFECTS = {
     "commit-old-term": json.loads((TOP / "scenarios/figure-8.json").read_bytes()),
@@ -122,6 +128,15 @@ DARK_SHARE = """(() => {
   const { data } = diagram.getContext("2d").getImageData(0, 0, width, height);
   const isDark = (_, i) => i % 4 === 0 && data[i] < 100 && data[i + 2] < 100;
   return data.filter(isDark).length / (width * height);
+})()"""
+
+# The same for the red of lost messages.
+RED_SHARE = """(() => {
+  const { width, height } = diagram;
+  const { data } = diagram.getContext("2d").getImageData(0, 0, width, height);
+  const isRed = (red, i) => i % 4 === 0 && red > 180 && data[i + 1] < 130
+    && data[i + 2] >= data[i + 1];
+  return data.filter(isRed).length / (width * height);
 })()"""
 
 # JavaScript that returns the sequence diagram's rows as [time, caption, y], and the
@@ -274,13 +289,31 @@ class Causes(unittest.TestCase):
         self.page.press("v")
         self.assertIn(way, self.texts("#narrative p"))
 
-    def test_the_messages_of_a_long_stall_are_pale_and_counted(self):
+    def test_the_messages_of_a_long_stall_are_only_counted(self):
         self.open("long-stall")
         self.page.press("v")
         self.assertEqual(labels.faults(self.page), [])
         self.assertLess(self.page.evaluate(DARK_SHARE), 0.02)
         words = self.page.evaluate("diagram.words.map((one) => one.text).join('|')")
         self.assertRegex(words, r"\|\d,\d\d\d messages in [\d.]+ s")
+
+    def test_a_whole_run_shows_faults_and_single_messages_only_when_zoomed_in(self):
+        words = "diagram.words.map((one) => one.text).join('|')"
+        path = self.folder / "partition.html"
+        subprocess.run([RAFTSIM, "view", "-", "-o", path], capture_output=True,
+                       input=json.dumps(LOSSY_PARTITION).encode(), check=True)
+        labels.resize(self.page, 1366, 860)
+        self.page.open(path.as_uri())
+        self.page.wait_for("globalThis.diagram?.words?.length > 0")
+        self.assertEqual(labels.faults(self.page), [])
+        red = self.page.evaluate(RED_SHARE)
+        self.assertLess(red, 0.0002)
+        self.assertEqual(self.page.evaluate(words).count("cut off from"), 5)
+        self.assertIn("zoom in", self.page.evaluate(words))
+        for _ in range(7):
+            self.page.press("+")
+        self.page.wait_for(f"!{words}.includes('zoom in')")
+        self.assertGreater(self.page.evaluate(RED_SHARE), red)
 
     def test_the_button_of_the_view_that_is_shown_is_pressed(self):
         self.open("stall")

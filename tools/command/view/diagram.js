@@ -1,6 +1,6 @@
 /** Draws the space-time diagram: time runs from left to right, and each node has a lane (row). */
 
-import { secondsOf, ticksOf } from "view/axis";
+import { durationOf, secondsOf, ticksOf } from "view/axis";
 import { nameBurst } from "view/bursts";
 import { captionOf } from "view/captions";
 import { paintClients, Requests } from "view/clients";
@@ -8,7 +8,9 @@ import { lateVotesOf } from "view/evidence";
 import { Labels } from "view/labels";
 import { FONT, nameFaults, paintRoles, paintFaults, paintChanges, paintWrites } from "view/lanes";
 import { paintLogs } from "view/logs";
-import { lineOf, MessageIndex, messagesOf, paintChosen, paintMessages } from "view/messages";
+import {
+  areTooDense, lineOf, MessageIndex, messagesOf, paintChosen, paintMessages, visibleMessages,
+} from "view/messages";
 import { paintOverview } from "view/overview";
 import { BAR } from "view/scene";
 import { readTheme } from "view/theme";
@@ -40,6 +42,7 @@ export class Diagram {
      * @type {{mark: Mark, x: number, y: number}[]}
      */
     this.badges = [];
+    this.showsMessages = true; /* Whether the view is near enough for single messages. */
     this.isScheduled = false; /* Whether refresh() has a redraw pending. */
     this.lanesEnd = 0; /* The y below the last lane. */
     this.clientsTop = 0; /* The y of the clients' strip. */
@@ -141,7 +144,9 @@ export class Diagram {
       paintFaults(ctx, scene, lane);
     }
     this.#paintFailure(ctx);
-    const bursts = paintMessages(ctx, scene, this.index);
+    const messages = visibleMessages(scene, this.index);
+    this.showsMessages = !areTooDense(scene, messages);
+    const bursts = this.showsMessages ? paintMessages(ctx, scene, this.index, messages) : [];
     for (const lane of scene.lanes) {
       paintRoles(ctx, scene, lane);
       paintWrites(ctx, scene, lane);
@@ -159,6 +164,9 @@ export class Diagram {
     }
     this.#paintEvents(ctx);
     bursts.forEach((burst) => nameBurst(ctx, scene, burst));
+    if (!this.showsMessages) {
+      this.#paintMessageCount(ctx, messages.length);
+    }
     if (this.requests.operations.count > 0) {
       paintClients(ctx, scene, this.requests, this.clientsTop, CLIENTS_HEIGHT);
     }
@@ -167,6 +175,21 @@ export class Diagram {
     ctx.translate(GUTTER, this.overviewTop);
     paintOverview(ctx, scene, this.requests, OVERVIEW_HEIGHT);
     ctx.restore();
+  }
+
+  /**
+   * Says above the lanes, or else between two of them, how many messages are not drawn.
+   * @param {CanvasRenderingContext2D} ctx
+   * @param {number} count
+   */
+  #paintMessageCount(ctx, count) {
+    const { window, labels, lanes, theme } = this.scene;
+    const duration = durationOf(window.to_us - window.from_us);
+    const text = `${count.toLocaleString("en")} messages in ${duration}; zoom in to see them`;
+    ctx.font = FONT;
+    const x = window.width - ctx.measureText(text).width - 2 * BAR;
+    const ys = [AXIS_HEIGHT - 12, ...lanes.map(({ top }) => top)];
+    labels.write(ctx, text, ys.map((y) => [x, y]), theme.ink, theme.paper);
   }
 
   #paintNames() {

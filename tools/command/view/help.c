@@ -17,7 +17,8 @@ static const struct help_line description[] = {
     {"lanes",
      "one for each node, from left to right in virtual time; the colour is "
      "the term, the height and pattern the role. A black box shows neither"},
-    {"lines", "messages; those that were lost end with a cross"},
+    {"lines", "messages; those that were lost end with a cross. If they are "
+              "too dense to tell apart, they appear only after you zoom in"},
     {"boxes",
      "the end of the node's log, with the term of each entry; committed "
      "entries are filled"},

@@ -11,6 +11,14 @@ import { colourOf } from "view/theme";
 /** MessageIndex keeps one time span for each block of this many consecutive messages. */
 const BLOCK_SIZE = 256;
 
+/**
+ * No single lines are drawn if more messages than this are visible, unless the view is so near
+ * that it spans at most NEAR_FLIGHTS of their usual times in flight.
+ */
+const MAX_FAR_LINES = 300;
+const NEAR_FLIGHTS = 40;
+const MIN_FLIGHT_US = 100; /* A network may have no delay at all. */
+
 /** If more messages are visible, heartbeats and responses are omitted and others thinned. */
 const MAX_LINES = 2500;
 
@@ -133,15 +141,13 @@ function addLine(path, { x0, y0, x1, y1, lost }, size) {
 }
 
 /**
- * Draws the visible messages, and returns the bursts (spans too dense for single lines). Votes
- * form bursts of their own, so that an election stands out.
- * @param {CanvasRenderingContext2D} ctx
+ * Returns the messages in the visible span of time that the filter lets through.
  * @param {Scene} scene
  * @param {MessageIndex} index
  */
-export function paintMessages(ctx, scene, index) {
-  const { window, recording, theme } = scene;
-  const { messages, names, nodes } = recording.run;
+export function visibleMessages(scene, index) {
+  const { window, recording } = scene;
+  const { messages, names } = recording.run;
   /** @type {number[]} */
   const shown = [];
   index.each(window.from_us, window.to_us, (message) => {
@@ -152,6 +158,36 @@ export function paintMessages(ctx, scene, index) {
       shown.push(message);
     }
   });
+  return shown;
+}
+
+/**
+ * Returns whether the lines of these messages would only cover the roles and the faults.
+ * @param {Scene} scene
+ * @param {number[]} shown The visible messages.
+ */
+export function areTooDense({ window, recording }, shown) {
+  const { left_us, end_us, arrived } = recording.run.messages;
+  const readable_us = (window.to_us - window.from_us) / NEAR_FLIGHTS;
+  if (shown.length <= MAX_FAR_LINES || readable_us <= MIN_FLIGHT_US) {
+    return false;
+  }
+  const delivered = shown.filter((message) => arrived[message] > 0);
+  const readable = delivered.filter((message) => end_us[message] - left_us[message] >= readable_us);
+  return 2 * readable.length <= delivered.length;
+}
+
+/**
+ * Draws the messages, and returns the bursts (spans too dense for single lines). Votes form bursts
+ * of their own, so that an election stands out.
+ * @param {CanvasRenderingContext2D} ctx
+ * @param {Scene} scene
+ * @param {MessageIndex} index
+ * @param {number[]} shown The visible messages.
+ */
+export function paintMessages(ctx, scene, index, shown) {
+  const { window, recording, theme } = scene;
+  const { messages, nodes } = recording.run;
   const bursts = [true, false].flatMap((areVotes) =>
     burstsOf(scene, shown.filter((message) => (index.style[message] === VOTE) === areVotes)));
   const isInBurst = new Uint8Array(messages.count);

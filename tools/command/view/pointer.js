@@ -48,7 +48,10 @@ function recordNear({ scene }, x, node) {
  * @param {number} x
  * @param {number} y
  */
-function messageNear({ scene, index }, x, y) {
+function messageNear({ scene, index, showsMessages }, x, y) {
+  if (!showsMessages) {
+    return -1;
+  }
   const { window } = scene;
   let best = -1;
   let distance = 5;
