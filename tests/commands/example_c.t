@@ -66,10 +66,10 @@ The example in C, `raftsim init`, and adapters that are a struct sim_library.
   $ verdict --rules | pick -o '^[A-Z]+:'
   PASSED:
   $ play test/replication --trace - | pick -o '(vote|append)_re[a-z]*: term.*' | sed 's/ (.*//; s/[0-9][0-9]*/N/g' | sort -u
-  append_request: term N, prev N/N, N entries, commit N
-  append_request: term N, prev N/N, N entry, commit N
+  append_request: term N, prev entry N of term N, N entries, commit N
+  append_request: term N, prev entry N of term N, N entry, commit N
   append_response: term N, match N
-  vote_request: term N, last N/N
+  vote_request: term N, last entry N of term N
   vote_response: term N, granted
   vote_response: term N, refused
 
