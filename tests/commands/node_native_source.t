@@ -82,3 +82,10 @@ differs, so each line that is named also shows that tracing has not changed the 
   at commit = index;
   $ finds even_majority test/elections --set nodes=4
   at role = LEADER;
+
+## A source that is newer than the server gets a warning (all)
+
+  $ cp $native/guilty old && touch -d 1971-01-01 old
+  $ guilty truncate old >/dev/null
+  $ raftsim explain idle.json --set nodes=1 --node mine.json | unwrap | pick -o 'guilty.c is newer than [./]*old'
+  guilty.c is newer than old

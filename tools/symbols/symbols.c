@@ -49,9 +49,10 @@ static struct source_frames look_up(const char *path, uint64_t address)
     }
     for (size_t i = 0; i < list.count; i++) {
         struct source_frame *frame = &list.items[i];
+        frame->object = sim_strdup(path);
         frame->has_source = frame->file != NULL;
         if (!frame->has_source) {
-            frame->file = sim_strdup(path);
+            frame->file = frame->object;
         }
         frame->is_of_system =
             symbols_is_of_system(path) || symbols_is_of_system(frame->file);

@@ -22,6 +22,7 @@ struct source_frame {
     /* If the function was inlined: the address at which it is entered, minus
      * the one that was looked up. Otherwise, or if that is unknown, 0. */
     int64_t entry_offset;
+    const char *object; /* The path of the ELF file. */
 };
 
 /* The function that an instruction is from, and then the functions that it was

@@ -307,6 +307,7 @@ struct crash crash_read(const struct child_end *end)
         shown_briefly(memory, report.freed, "The memory was freed here");
     diagnosis->statement.allocated = shown_briefly(
         memory, report.allocated, "The memory was allocated here");
+    diagnosis__warn_of_edits(diagnosis, NULL);
     add_printed_of(diagnosis, record, report.first_line, call.node);
 
     struct sim_text site = {0};

@@ -151,7 +151,8 @@ void crash_report_add_frames(struct diagnosis_memory *memory, const char *path,
         }
         add_frame(memory, location,
                   (struct diagnosis_frame){frame->file, function,
-                                           .line = frame->line});
+                                           .line = frame->line,
+                                           .build = frame->object});
     }
 }
 

@@ -65,6 +65,7 @@ static struct diagnosis trace_blame(const struct sim_scenario *scenario,
     diagnosis__add_notes(&diagnosis, options->simulation.node_type,
                          &outcome->result);
     diagnosis__find_in_adapter(&diagnosis, scenario, options, outcome);
+    diagnosis__warn_of_edits(&diagnosis, options->node);
     return diagnosis;
 }
 

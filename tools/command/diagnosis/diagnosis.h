@@ -17,6 +17,7 @@ struct diagnosis_frame {
     const char **source; /* Lines around `line`, if they were read. */
     size_t n_source;
     uint64_t source_from; /* Line number of `source[0]`. */
+    const char *build;    /* The file that it was compiled into, or NULL. */
 };
 
 /* What happened, and where in the source. All zero if it was not found. */
@@ -31,6 +32,10 @@ struct diagnosis_statement {
     struct diagnosis_location location;
     enum sim_state_change_kind kind; /* What it did: vote, send, apply... */
     uint64_t step;                   /* Number of the step in which it ran. */
+    /* In an adapter: its address in this process, or 0, and how often the step
+     * has passed that address before. */
+    uintptr_t address;
+    size_t passes;
     bool was_lost; /* Its change was right, but a restart lost it. */
     /* The `return` of the last boolean call in this statement's function. */
     struct diagnosis_location decision;
@@ -92,7 +97,7 @@ struct diagnosis {
     const char *message;
     const char *input, *way; /* As in struct sim_blame. */
     struct diagnosis_statement statement;
-    const char *hint; /* A sentence on how to get a missing line, or NULL. */
+    const char *hint; /* A sentence on how to get the right line, or NULL. */
     /* A statement may be guilty, but the build or a limit has kept it hidden.
      */
     bool is_untraced;

@@ -95,4 +95,8 @@ struct diagnosis_location
 diagnosis__locate_decision(struct diagnosis *diagnosis,
                            const struct traced_event *item, const char *text);
 
+/* Sets the hint if a source that is shown is newer than its build. `node` is
+ * the value of --node, or NULL. */
+void diagnosis__warn_of_edits(struct diagnosis *diagnosis, const char *node);
+
 #endif

@@ -203,7 +203,8 @@ bool diagnosis__read_frame(struct diagnosis_memory *memory, const cJSON *object,
         diagnosis__copy(memory, json_text_or_empty(object, "function")),
         number_or_zero(object, "line"),
 
-        .source_from = number_or_zero(object, "source_from")};
+        .source_from = number_or_zero(object, "source_from"),
+        .build = diagnosis__copy(memory, json_text(object, "build"))};
     if (frame.file == NULL || (frame.line == 0 && frame.function[0] == '\0')) {
         return false;
     }

@@ -1,4 +1,5 @@
 /* Turns a traced event into stack frames with lines of the user's source. */
+#include <elf.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -134,11 +135,92 @@ struct diagnosis_location diagnosis__locate(struct diagnosis_memory *memory,
         char *file = folder_shorten(frame->file);
         location.frames[location.n_frames++] = (struct diagnosis_frame){
             diagnosis__copy(memory, file),
-            diagnosis__copy(memory, frame->function), .line = frame->line};
+            diagnosis__copy(memory, frame->function), .line = frame->line,
+            .build = diagnosis__copy(memory, frame->build)};
         free(file);
     }
     if (location.n_frames > 0) {
         diagnosis__read_source(memory, location.frames, before, after);
     }
     return location;
+}
+
+/* Returns whether both files exist, and the first was modified later. */
+static bool is_newer(const char *path, const char *other_path)
+{
+    struct stat own;
+    struct stat other;
+    if (stat(path, &own) != 0 || stat(other_path, &other) != 0) {
+        return false;
+    }
+    return own.st_mtim.tv_sec != other.st_mtim.tv_sec
+               ? own.st_mtim.tv_sec > other.st_mtim.tv_sec
+               : own.st_mtim.tv_nsec > other.st_mtim.tv_nsec;
+}
+
+/* Returns the file that the frame was compiled into, or NULL. A program in Go
+ * is that file, unless it is started by a script. */
+static const char *build_of(const struct diagnosis_frame *frame,
+                            const char *node)
+{
+    const char *ending = strrchr(frame->file, '.');
+    if (frame->build != NULL || node == NULL || ending == NULL ||
+        strcmp(ending, ".go") != 0) {
+        return frame->build;
+    }
+
+    char magic[SELFMAG];
+    FILE *file = fopen(node, "rb");
+    bool is_compiled = file != NULL && fread(magic, SELFMAG, 1, file) == 1 &&
+                       memcmp(magic, ELFMAG, SELFMAG) == 0;
+    if (file != NULL) {
+        fclose(file);
+    }
+    return is_compiled ? node : NULL;
+}
+
+/* Returns whether it has warned of one of the location's sources. */
+static bool warn_of_edit(struct diagnosis *diagnosis, const char *node,
+                         const struct diagnosis_location *location)
+{
+    for (size_t i = 0; i < location->n_frames; i++) {
+        const struct diagnosis_frame *frame = &location->frames[i];
+        const char *path = build_of(frame, node);
+        if (path != NULL && is_newer(frame->file, path)) {
+            char *build = folder_shorten(path);
+            char *hint =
+                sim_format("Warning: %s is newer than %s, so these may "
+                           "not be the lines that ran. Build it again.",
+                           frame->file, build);
+            diagnosis->hint = diagnosis__copy(&diagnosis->memory, hint);
+            free(hint);
+            free(build);
+            return true;
+        }
+    }
+    return false;
+}
+
+void diagnosis__warn_of_edits(struct diagnosis *diagnosis, const char *node)
+{
+    const struct diagnosis_statement *statement = &diagnosis->statement;
+    const struct diagnosis_location *locations[] = {&statement->location,
+                                                    &statement->decision,
+                                                    &statement->earlier,
+                                                    &statement->reply,
+                                                    &statement->reply_decision,
+                                                    &statement->preemption,
+                                                    &statement->write,
+                                                    &statement->read,
+                                                    &statement->freed,
+                                                    &statement->allocated,
+                                                    NULL};
+    bool has_warned = false;
+    for (size_t i = 0; locations[i] != NULL && !has_warned; i++) {
+        has_warned = warn_of_edit(diagnosis, node, locations[i]);
+    }
+    for (size_t i = 0; i < diagnosis->n_threads && !has_warned; i++) {
+        has_warned =
+            warn_of_edit(diagnosis, node, &diagnosis->threads[i].location);
+    }
 }

@@ -117,7 +117,8 @@ struct checkpoint checkpoint_take(uint64_t number, const struct node_step *step,
     return checkpoint;
 }
 
-static size_t count_passes(const struct instructions *instructions, size_t stop)
+size_t checkpoint_count_passes(const struct instructions *instructions,
+                               size_t stop)
 {
     size_t passes = 0;
     for (size_t i = 0; i < stop; i++) {
@@ -156,7 +157,8 @@ enum rerun_result checkpoint_try(struct checkpoint *checkpoint,
     }
 
     memory->rerun = *rerun;
-    memory->passes = count_passes(&memory->instructions, rerun->stop);
+    memory->passes =
+        checkpoint_count_passes(&memory->instructions, rerun->stop);
     memory->result = RERUN_FAILED;
     child_write(&checkpoint->process, "t", 1, true);
     if (!wait_for_answer(checkpoint)) {

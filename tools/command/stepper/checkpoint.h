@@ -27,6 +27,10 @@ bool checkpoint_lacks_threads(void);
 struct checkpoint checkpoint_take(uint64_t number, const struct node_step *step,
                                   struct rerun_memory *memory);
 
+/* Returns how often the instruction at position `stop` has run before. */
+size_t checkpoint_count_passes(const struct instructions *instructions,
+                               size_t stop);
+
 /* Makes a rerun, which fails if the checkpoint is exhausted. */
 enum rerun_result checkpoint_try(struct checkpoint *checkpoint,
                                  const struct rerun *rerun);

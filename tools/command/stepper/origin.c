@@ -406,9 +406,14 @@ static struct origin origin_at(const struct origin_search *search,
     if (known->is_merged || known->stack.count == 0) {
         known = statement;
     }
-    return (struct origin){known->stack, search->recorded->step,
-                           statement->calls_back, known != statement,
-                           decision_of(search, known)};
+    const struct instructions *ran = &search->recorded->memory->instructions;
+    return (struct origin){known->stack,
+                           search->recorded->step,
+                           statement->calls_back,
+                           known != statement,
+                           decision_of(search, known),
+                           ran->items[known->start].address,
+                           checkpoint_count_passes(ran, known->start)};
 }
 
 struct origin origin_of(struct origin_search *search,
@@ -445,6 +450,31 @@ struct origin origin_of_return(struct origin_search *search)
         }
     }
     return origin_at(search, count == 1 ? found : NULL);
+}
+
+struct origin origin_of_line(struct origin_search *search, const char *function,
+                             uint64_t line)
+{
+    record(search, &search->checkpoints[search->count - 1]);
+    for (size_t i = search->statements.count; function != NULL && i-- > 0;) {
+        const struct statement *at = &search->statements.items[i];
+        if (is_in(at, 0, &(struct source_frame){.function = function}) &&
+            at->stack.frames[0]->line == line) {
+            return origin_at(search, at);
+        }
+    }
+
+    const struct statement *found = NULL;
+    size_t longest = 0;
+    for (struct entry entry = {0}; next_entry(search, &entry);) {
+        size_t length = (size_t)(entry.end - entry.first);
+        if (length > longest) {
+            longest = length;
+            /* A function's first statement only sets up its arguments. */
+            found = length > 1 ? entry.first + 1 : entry.first;
+        }
+    }
+    return origin_at(search, found);
 }
 
 void origin_search_free(struct origin_search *search)

@@ -20,6 +20,8 @@ struct origin {
     /* Where the function has returned that the statement's function, or else
      * its caller, last called in a condition. It may be empty. */
     struct library_stack decision;
+    uintptr_t address; /* Of the statement's first instruction. */
+    size_t passes;     /* How often the step has run that instruction before. */
 };
 
 /* Begin with the first two fields, and zero in the others. */
@@ -39,6 +41,12 @@ struct origin origin_of(struct origin_search *search,
 /* Returns the library's last statement in the last step, if it is clear which
  * of the adapter's calls has handled the input. */
 struct origin origin_of_return(struct origin_search *search);
+
+/* Returns where the last step last runs that line of `function`. If it does
+ * not, or `function` is NULL, returns the beginning of the step's longest call
+ * of the library, which most likely handles the input. */
+struct origin origin_of_line(struct origin_search *search, const char *function,
+                             uint64_t line);
 
 /* Frees the search's own memory, but not the checkpoints. */
 void origin_search_free(struct origin_search *search);

@@ -176,8 +176,9 @@ static void add_locations(struct locations *locations, uintptr_t address)
          i < frames.count && locations->count < STACK_MAX_LOCATIONS; i++) {
         const struct source_frame *frame = &frames.items[i];
         if (frame->line > 0 && !frame->is_of_system) {
-            locations->items[locations->count++] = (struct source_location){
-                frame->file, frame->function, frame->line, address};
+            locations->items[locations->count++] =
+                (struct source_location){frame->file, frame->function,
+                                         frame->line, address, frame->object};
         }
     }
 }
@@ -209,7 +210,7 @@ static void add_go_location(struct locations *locations, const char *function,
         free(real != NULL ? file : NULL);
         locations->items[locations->count++] = (struct source_location){
             real != NULL ? real : file, sim_format("%.*s", size, function),
-            line, 0};
+            line, 0, NULL};
     }
 }
 

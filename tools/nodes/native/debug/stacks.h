@@ -22,6 +22,7 @@ struct source_location {
     const char *file, *function;
     unsigned long line;
     uintptr_t address; /* The code's address; 0 if it is not known. */
+    const char *build; /* The file with that code, or NULL. */
 };
 
 struct locations {

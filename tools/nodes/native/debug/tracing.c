@@ -65,6 +65,9 @@ static void put_item(struct sim_json_writer *output, const char *what,
         sim_json_put_text(output, "file", locations->items[i].file);
         sim_json_put_number(output, "line", locations->items[i].line);
         pipe_put_text(output, "function", locations->items[i].function);
+        if (locations->items[i].build != NULL) {
+            sim_json_put_text(output, "build", locations->items[i].build);
+        }
         sim_json_close_object(output);
     }
     sim_json_close_list(output);
