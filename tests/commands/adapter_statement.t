@@ -320,3 +320,31 @@ The first rerun stops itself and the process that searches, and both go on 25 se
   $ raftsim explain swarm --seed 12 --portable --node libraft | grep -c 'In the source'
   0
   [1]
+
+## A source that is newer than its build gets a warning, also after a crash (all)
+
+  $ warning() { raftsim explain test/churn --portable --node ./my.so 2>&1 | unwrap | grep -o 'Warning: .* again.'; }
+  $ raftsim init --with-bug >/dev/null && build -g my_*.c
+  $ warning
+  [1]
+  $ touch -d '1 hour ago' my.so; warning
+  Warning: my_raft.c is newer than my.so, so these may not be the lines that ran. Build it again.
+  $ example 's/raft->voted_for = candidate;/abort();/' && build -g my_*.c
+  $ touch -d '1 hour ago' my.so; warning
+  Warning: my_raft.c is newer than my.so, so these may not be the lines that ran. Build it again.
+  [3]
+
+## tools/test-raft passes raft/, and names the guilty line of a change to it (all)
+
+  $ slow
+  $ top=$(dirname "$(realpath ../tools)")
+  $ mkdir tools && cp ../tools/test-raft tools && cp -r "$top/raft" "$top/sim" .
+  $ export RAFTSIM=raftsim
+  $ tools/test-raft 2>/dev/null | pick -o '^PASSED'
+  PASSED
+  $ patch -s -p1 <../tests/mutants/vote-twice.patch
+  $ tools/test-raft 2>/dev/null | statement | sed -n 1,3p
+  votes for N:
+  raft/election.c, in raft__handle_vote_request
+  line: raft->hard_state.voted_for = from;
+  [1]
