@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Tests 'raftsim replay --debug', which replays a saved failure and stops in pdb or gdb
+"""Tests --debug, which repeats a saved failure or a scenario, and stops in pdb or gdb
 at the step that is to blame. The tests drive it through a pseudo-terminal.
 
     test_debug.py RAFTSIM NODES
@@ -9,6 +9,7 @@ NODES is the folder with the adapters of the tests.
 
 import json
 import os
+import platform
 import pty
 import re
 import shutil
@@ -85,6 +86,7 @@ class Folder(unittest.TestCase):
     def setUp(self):
         self.folder = Path(tempfile.mkdtemp())
         self.addCleanup(shutil.rmtree, self.folder)
+        self.command = ["replay", "f/s-1.json"]
         # HOME keeps the user's settings of gdb out.
         self.environment = {**os.environ, "HOME": str(self.folder), "TERM": "dumb",
                             "XDG_STATE_HOME": str(self.folder), "DEBUGINFOD_URLS": ""}
@@ -101,7 +103,7 @@ class Folder(unittest.TestCase):
                      "--failures", "f")
 
     def debug(self, *words):
-        session = Session([RAFTSIM, "replay", "f/s-1.json", "--debug", *words],
+        session = Session([RAFTSIM, *self.command, "--debug", *words],
                           self.folder, self.environment)
         self.addCleanup(session.close)
         return session
@@ -171,6 +173,13 @@ class Pdb(Folder):
         pdb.type("quit")
         self.assertEqual(pdb.process.wait(), 130)
 
+    def test_a_scenario_and_a_seed_stop_at_the_statement_too(self):
+        self.command = ["run", "s.json", "--seed", "5", "--node", "threaded.py"]
+        pdb = self.debug()
+        self.assertIn("-> self.votes.add(voter)", pdb.output)
+        self.assertIn("The run failed after", pdb.type("continue"))
+        self.assertEqual(pdb.process.wait(), 3)
+
     def test_a_step_that_never_comes_is_an_error(self):
         self.assertIn("ended before step 9999", self.refused("--step", "9999"))
 
@@ -203,6 +212,45 @@ class Gdb(Folder):
         options = os.environ.get("ASAN_OPTIONS", "")
         self.environment["ASAN_OPTIONS"] = f"{options}:detect_leaks=0"
         return super().debug(*words)
+
+    def build_example(self, old="", new=""):
+        """Builds the example that votes twice as my.so, with `new` in place of `old`."""
+        self.raftsim("init", "--with-bug")
+        source = self.folder / "my_raft.c"
+        source.write_text(source.read_text().replace(old, new))
+        include = self.raftsim("--includedir").stdout.strip()
+        subprocess.run(["cc", "-g", "-w", "-shared", "-fPIC", f"-I{include}", "my_raft.c",
+                        "my_node.c", "-o", "my.so"], cwd=self.folder, check=True)
+        self.save("./my.so", nodes=2, duration="50ms", **NO_CLIENTS,
+                  faults=[{"at": "10ms", "expire_timer": [1, 2]}])
+        explained = self.raftsim("explain", "f/s-1.json").stdout
+        if platform.machine() != "x86_64" or "my_raft.c:" not in explained:
+            self.skipTest("raftsim names no lines here")
+
+    def test_it_stops_at_the_guilty_line_of_a_failure_or_a_scenario(self):
+        self.build_example()
+        guilty = r"at my_raft.c:\d+\n\d+\s+raft->voted_for = candidate;"
+        for command in "replay f/s-1.json", "replay s.json", "run s.json --seed 9":
+            self.command = command.split()
+            gdb = self.debug("--node", "./my.so")
+            self.assertRegex(gdb.output, guilty)
+            self.assertIn("= 3\n", gdb.type("print raft->voted_for + candidate"))
+            self.assertIn("The run failed after", gdb.type("continue"))
+        self.assertRegex(gdb.type("run"), guilty)
+
+        step = re.search(r"Running to step (\d+)", gdb.output)[1]
+        self.assertRegex(self.debug("--node", "./my.so", "--step", step).output,
+                         r"raft_receive \([^)]*\)\s+at my_raft.c")
+
+    def test_it_stops_in_the_round_of_a_loop_that_is_guilty_or_crashes(self):
+        for statement in ("raft->voted_for = i < 2 ? raft->voted_for : candidate;",
+                          "raft->voted_for += candidate / (2 - i) / 9;"):
+            self.setUp()
+            self.build_example("raft->voted_for = candidate;",
+                               f"for (int i = 0; i < 4; i++)\n{statement}")
+            gdb = self.debug()
+            self.assertIn(statement, gdb.output)
+            self.assertIn("= 2\n", gdb.type("print i"))
 
     def test_it_stops_in_the_step_in_which_an_adapter_dies(self):
         self.environment["STRANGE"] = "abort"
@@ -284,6 +332,11 @@ class Refusals(Folder):
             self.assertIn(error, done.stderr)
         self.environment["PATH"] = str(self.folder)
         self.assertIn("gdb is not on PATH", self.refused("--step", "3"))
+
+    def test_a_scenario_needs_one_seed_and_a_failure_or_a_step(self):
+        self.command = ["run", "first-election"]
+        self.assertIn("this run does not fail", self.refused())
+        self.assertIn("cannot be combined with --seeds", self.refused("--seeds", "1..2"))
 
     def test_a_run_that_does_not_repeat_has_no_step_to_stop_at(self):
         (self.folder / "s.json").write_text('{"description": "x", "duration": "1s"}')

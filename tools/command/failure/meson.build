@@ -1,6 +1,8 @@
 command_sources += files(
   'artifact.c',
   'artifact_write.c',
+  'debug.c',
+  'debug_gdb.c',
   'duplicates.c',
   'failed_run.c',
   'failure.c',

@@ -36,11 +36,14 @@ static void complete_trace(const struct death_trace *trace,
 {
     const char *last =
         simulation == NULL ? "" : sim_simulation_unfinished_step(simulation);
+    const char *margin = last[0] != '\0' ? trace->margin : "";
     if (trace->file >= 0) {
         prints_write_own(trace->file, trace->text, trace->size);
+        prints_write_own(trace->file, margin, strlen(margin));
         prints_write_own(trace->file, last, strlen(last));
     }
     if (trace->echo) {
+        prints_say(margin);
         prints_say(last);
     }
 }

@@ -12,6 +12,7 @@ struct death_trace {
     bool echo;   /* Whether the trace is also printed, unbuffered, on stderr. */
     size_t size; /* Bytes used in `text`. */
     char text[16384];
+    char margin[24]; /* Precedes the lines of the current step; may be "". */
 };
 
 /* Makes a fatal signal flush `trace` and, with `prints_note`, print the seed

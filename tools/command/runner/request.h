@@ -52,6 +52,7 @@ struct run_request {
     struct option_number search; /* How many seeds to try if a replay passes. */
     bool strict;       /* Whether e.g. a fault without effect fails the run. */
     const char *trace; /* File to write each step to, or NULL. */
+    bool step_numbers; /* Whether the trace numbers its steps. */
     bool verbose, quiet; /* Whether to print the trace too; or only failures. */
     bool json, brief; /* Whether to print JSON; and without costly metrics. */
     bool samples, lines; /* Whether JSON has each wait; and line coverage. */
@@ -274,6 +275,7 @@ static const struct option_row run_request_rows[] = {
          "seeds of its scenario (default: as many as its rate needs to rule "
          "out chance, up to 2000; without a rate, 100)."},
     {.name = "strict",
+     .abbreviations = {"st"},
      OPTION_FIELD(struct run_request, strict),
      .commands = "run sweep merge",
      .help = "Fail if a part of a scenario tested nothing, such as a crash of "
@@ -289,6 +291,11 @@ static const struct option_row run_request_rows[] = {
      .help = "Write the trace of the run to FILE, one record a step: when it "
              "happened, at which node, what the node received and what it did. "
              "'-' is standard output."},
+    {.name = "step-numbers",
+     OPTION_FIELD(struct run_request, step_numbers),
+     .commands = "run replay",
+     .help = "With --trace or --verbose: begin each line of a step with its "
+             "number, which 'raftsim explain --step' takes."},
     {.name = "verbose",
      .letter = 'v',
      OPTION_FIELD(struct run_request, verbose),

@@ -3,6 +3,8 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <signal.h>
+#include <stddef.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
@@ -122,6 +124,7 @@ struct file_sink {
     FILE *file; /* It may be NULL. */
     int error;  /* It is the errno of the first write that failed. */
     struct death_trace end;
+    struct sim_step_watcher counter; /* It sets `end.margin`. */
 };
 
 static void file_sink_write(struct file_sink *sink, const char *text,
@@ -155,6 +158,40 @@ static void file_sink_line(struct sim_trace_sink *base, const char *text,
     }
     if (sink->end.echo) {
         prints_write_own(STDERR_FILENO, text, size);
+    }
+}
+
+static void file_sink_set_step(struct file_sink *sink, uint64_t step)
+{
+    snprintf(sink->end.margin, sizeof sink->end.margin, "%7" PRIu64 " ", step);
+}
+
+static void file_sink_end_step(struct sim_step_watcher *counter,
+                               const struct sim_observation *step,
+                               uint64_t hash)
+{
+    struct file_sink *sink =
+        (void *)((char *)counter - offsetof(struct file_sink, counter));
+    (void)hash;
+    file_sink_set_step(sink, step->step + 1);
+}
+
+/* An event outside the nodes is not a step, so its margin is blank. */
+static void file_sink_numbered_lines(struct sim_trace_sink *base,
+                                     const char *text, size_t size)
+{
+    const char *margin = ((struct file_sink *)base)->end.margin;
+    const char *time_end = memchr(text, ']', size);
+    bool is_event = time_end != NULL && time_end[2] == '-';
+    struct sim_phrase shown =
+        sim_phrase("%*s", (int)strlen(margin), is_event ? "" : margin);
+    while (size > 0) {
+        const char *newline = memchr(text, '\n', size);
+        size_t length = newline != NULL ? (size_t)(newline - text) + 1 : size;
+        file_sink_line(base, shown.text, strlen(shown.text));
+        file_sink_line(base, text, length);
+        text += length;
+        size -= length;
     }
 }
 
@@ -210,6 +247,13 @@ static void live_run_begin(struct live_run *live,
     file_sink_flush(&live->sink); /* This flushes what was written before. */
     if (options->trace != NULL || options->verbose) {
         live->options.trace = &live->sink.base;
+        if (options->numbers_steps &&
+            live->options.trace_format == SIM_TRACE_STORY) {
+            live->sink.base.line = file_sink_numbered_lines;
+            live->sink.counter.step = file_sink_end_step;
+            live->options.watcher = &live->sink.counter;
+            file_sink_set_step(&live->sink, 1);
+        }
     }
     if (options->reports_death || file != NULL || options->verbose) {
         death_watch(options->simulation.seed,

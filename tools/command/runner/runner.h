@@ -31,6 +31,7 @@ struct runner_options {
     const char *node;              /* The value of --node. */
     FILE *trace;                   /* File for the trace, or NULL. */
     bool verbose;        /* Whether the trace goes to stderr as well. */
+    bool numbers_steps;  /* Whether a trace in text numbers its steps. */
     bool reports_death;  /* Whether a crash prints its seed and step. */
     bool situations;     /* Whether the summary lists each coverage point. */
     bool is_brief;       /* Whether to skip statistics, for speed. */

@@ -22,6 +22,8 @@
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/failure/artifact.h"
+#include "tools/command/failure/debug.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/failure/isolation.h"
 #include "tools/command/failure/post_mortem.h"
@@ -31,21 +33,21 @@
 #include "tools/command/process/child.h"
 #include "tools/command/process/pool.h"
 #include "tools/command/program/notes.h"
+#include "tools/command/program/program.h"
 #include "tools/command/report/origin.h"
 #include "tools/command/report/report.h"
 #include "tools/command/runner/request.h"
 #include "tools/command/runner/runner.h"
 #include "tools/command/runner/tail.h"
-#include "tools/command/subcommands/replay/debug.h"
 
 struct replayer {
-    struct run_request request;     /* Options shared with `raftsim run`. */
-    const char *program;            /* raftsim's name, as typed. */
-    struct runner_options runner;   /* Options of the simulation. */
-    bool is_strict, uses_debugger;  /* --strict and --debug. */
-    struct program_breakpoint stop; /* Where the debugger stops. */
-    uint32_t n_workers;             /* --jobs. */
-    bool is_brief;                  /* Print only whether each still fails. */
+    struct run_request request;   /* Options shared with `raftsim run`. */
+    const char *program;          /* raftsim's name, as typed. */
+    struct runner_options runner; /* Options of the simulation. */
+    bool is_strict;               /* --strict. */
+    struct debug_request debug;   /* --debug and --step. */
+    uint32_t n_workers;           /* --jobs. */
+    bool is_brief;                /* Print only whether each still fails. */
     uint64_t *counts; /* Files per replay_state, in shared memory. */
 };
 
@@ -56,13 +58,7 @@ static const struct option_row options[] = {
      OPTION_FIELD(struct replayer, is_strict),
      .help = "Exit with 1 if a failure is undecided, so that 0 means that all "
              "are fixed."},
-    {.name = "debug",
-     OPTION_FIELD(struct replayer, uses_debugger),
-     .help = "Stop in the node's debugger, pdb or gdb, at the guilty step."},
-    {.name = "step",
-     .value = "N",
-     OPTION_FIELD(struct replayer, stop.step),
-     .help = "With --debug, stop at the beginning of step N instead."},
+    {.group = debug_rows, .offset = offsetof(struct replayer, debug)},
     {0},
 };
 
@@ -262,39 +258,6 @@ static enum exit_code replay_isolated(struct replayer *replaying,
 
 /* --- one file ------------------------------------------------------------- */
 
-/* Replays in a debugger. It reports no fix: the user may alter the run. */
-static enum exit_code debug_artifact(struct replayer *replaying,
-                                     struct artifact *artifact,
-                                     const char *path)
-{
-    struct runner_options *runner = &replaying->runner;
-    struct runner_outcome outcome;
-    struct replay replay;
-    enum exit_code code = debug_begin(&replaying->stop, artifact, runner,
-                                      replaying->program, path);
-    if (code != EXIT_AS_EXPECTED) {
-        return code;
-    }
-    replay_run(artifact, runner, &outcome, &replay);
-    if (program_report_refusal(runner->simulation.node_type)) {
-        replay_clear(&replay);
-        return EXIT_BAD_INPUT;
-    }
-    if (replay_has_failure(replay.end)) {
-        printf("The run failed after %s%s:\n",
-               sim_count(outcome.result.steps, "step").text,
-               replay.same_hash ? ", as recorded" : "");
-        print_failure(&replay, failure_message(&outcome.result));
-    } else if (!outcome.interrupted) {
-        printf("The run ended after %s, without a failure.\n",
-               sim_count(outcome.result.steps, "step").text);
-    }
-    code = outcome.interrupted ? EXIT_INTERRUPTED
-                               : failure_exit_code(replay.failure.type);
-    replay_clear(&replay);
-    return debug_end(&replaying->stop, runner) ? code : EXIT_BAD_INPUT;
-}
-
 static enum exit_code replay_file(const struct command_line *line,
                                   const char *path)
 {
@@ -307,9 +270,7 @@ static enum exit_code replay_file(const struct command_line *line,
                                   &replaying->runner.simulation.node_type);
         replaying->runner.node = request.node;
     }
-    if (code == EXIT_AS_EXPECTED && replaying->uses_debugger) {
-        code = debug_artifact(replaying, &artifact, path);
-    } else if (code == EXIT_AS_EXPECTED) {
+    if (code == EXIT_AS_EXPECTED) {
         code = isolation_is_needed_for(&artifact, &replaying->runner)
                    ? replay_isolated(replaying, &artifact, path)
                    : replay_artifact(replaying, &artifact, path);
@@ -412,35 +373,17 @@ static enum exit_code replay_all(const struct command_line *line)
     return code;
 }
 
-static bool check_debug_options(const struct command_line *line)
-{
-    const struct replayer *replaying = line->values;
-    const char *path = line->operands[0];
-    if (!replaying->uses_debugger) {
-        return replaying->stop.step == 0 ||
-               options_usage_error("replay", "--step needs --debug");
-    }
-    if (line->n_operands > 1 || scenario_files_is_folder(path) ||
-        scenario_files_is_stream(path)) {
-        return options_usage_error("replay", "--debug needs exactly one file");
-    }
-    const struct run_request *request = &replaying->request;
-    return (!request->json && !request->verbose && request->trace == NULL) ||
-           options_usage_error("replay",
-                               "--debug cannot be combined with --json, "
-                               "--trace or --verbose");
-}
-
 static enum exit_code cmd_replay(const struct command_line *line)
 {
     struct replayer *replaying = line->values;
     struct runner_options *runner = &replaying->runner;
-    if (!check_debug_options(line)) {
-        return EXIT_BAD_INPUT;
+    if (replaying->debug.is_wanted || replaying->debug.step > 0) {
+        return debug_command(line, &replaying->request, &replaying->debug);
     }
     replaying->program = line->program;
     runner->simulation = run_request_simulation(&replaying->request);
     runner->verbose = replaying->request.verbose;
+    runner->numbers_steps = replaying->request.step_numbers;
     runner->reports_death = !replaying->request.json;
     if (replaying->request.trace != NULL) {
         runner->trace = output_open_trace(replaying->request.trace);

@@ -79,18 +79,21 @@ static const struct help_line debugging[] = {
      "statement runs, or "
      "else at the step that fails. After a stall, that is the last one. It "
      "needs a terminal. Virtual time stands still for as long as you look, and "
-     "there is no limit on wall-clock time. To debug a scenario, such as a "
-     "shrunk one, first save its failure with 'raftsim run --failures DIR'."},
+     "there is no limit on wall-clock time. FILE may also be a scenario, such "
+     "as a shrunk one. To give it a seed, use 'raftsim run FILE --seed N "
+     "--debug'."},
     {"pdb",
      "For a Raft behind the Python kit. It stops before the guilty statement, "
      "in the thread that runs it. If that is not known, or with --step, it "
      "stops at the first line of the Raft that the node runs from that step "
      "on. It skips the kit and libraries, and breakpoints hold in all threads "
      "of that node until it crashes. Ctrl-C quits."},
-    {"gdb",
-     "For an adapter or the built-in library. It stops in the node's step(); "
-     "build that with -g -O0, or it may stop in the first function that step() "
-     "calls. 'run' repeats the replay up to there. The exit status is gdb's."},
+    {"gdb", "For an adapter, best built with -g -O0. It stops before the "
+            "guilty statement, or the one that crashes. If that is not known, "
+            "or with --step, it stops where the library begins to handle the "
+            "step's input. It stops in the node's step() if that calls no line "
+            "of the library, and for the built-in library. 'run' repeats the "
+            "replay up to there. The exit status is gdb's."},
     {"gdb, native",
      "For a server in the native kit, built with -g. gdb attaches itself to "
      "the node where that crashes, or else before the step, so that you can "

@@ -1,5 +1,4 @@
 command_sources += files(
   'cmd_replay.c',
-  'debug.c',
   'help.c',
 )

@@ -15,6 +15,7 @@
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/seeds.h"
 #include "tools/command/cli/strvec.h"
+#include "tools/command/failure/debug.h"
 #include "tools/command/process/child.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
@@ -36,6 +37,7 @@ static const char *const trace_formats[] = {
 
 static const struct option_row options[] = {
     {.group = run_request_rows, .offset = offsetof(struct run, request)},
+    {.group = debug_rows, .offset = offsetof(struct run, debug)},
     {.name = "trace-format",
      .value = "story|jsonl|etcd-tla",
      .type = &option_choice,
@@ -52,6 +54,7 @@ static const struct option_row options[] = {
      .help = "Write a report as JUnit XML, with a test case for each scenario. "
              "For many seeds, use 'raftsim sweep --junit'."},
     {.name = "details",
+     .abbreviations = {"de"},
      OPTION_FIELD(struct run, details),
      .help = "Print the whole summary: the metrics, the table of all "
              "properties and, after a failure, the last steps. Unlike "
@@ -88,6 +91,12 @@ static const char *option_conflict(const struct run *run)
     if (request->samples && (!request->json || request->double_check > 0)) {
         return "--samples needs --json, and cannot be combined with "
                "--double-check";
+    }
+    if (run->debug.is_wanted &&
+        (run->many_seeds || run->junit != NULL || request->failures != NULL ||
+         request->no_checks || request->double_check > 0)) {
+        return "--debug cannot be combined with --seeds, --until-failure, "
+               "--junit, --failures, --no-checks or --double-check";
     }
     if (request->lines && !request->json) {
         return "--lines needs --json";
@@ -276,6 +285,7 @@ static enum exit_code load_node_and_run(struct run *run,
     runner->simulation.trace_format = run->trace_format;
     runner->node = run_request_node(&run->request);
     runner->verbose = run->request.verbose;
+    runner->numbers_steps = run->request.step_numbers;
     runner->reports_death = !run->request.json;
     const char *given_node = run->request.node; /* Loading sets it. */
     enum exit_code code =
@@ -314,6 +324,9 @@ static enum exit_code cmd_run(const struct command_line *line)
     if (option_conflict(run) != NULL) {
         options_usage_error("run", option_conflict(run));
         return EXIT_BAD_INPUT;
+    }
+    if (run->debug.is_wanted || run->debug.step > 0) {
+        return debug_command(line, &run->request, &run->debug);
     }
     enum exit_code code =
         scenario_files_add(&files, line->operands, line->n_operands)

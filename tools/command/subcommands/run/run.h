@@ -6,6 +6,7 @@
 #define TOOLS_RUN_H
 
 #include "tools/command/cli/progress_bar.h"
+#include "tools/command/failure/debug.h"
 #include "tools/command/failure/duplicates.h"
 #include "tools/command/failure/isolation.h"
 #include "tools/command/report/failure_list.h"
@@ -29,6 +30,7 @@ struct run_state {
 struct run {
     const char *program;        /* raftsim's name, as typed. */
     struct run_request request; /* The current run's command-line options. */
+    struct debug_request debug;
     enum sim_trace_format trace_format;
     const char *junit;   /* Path of the JUnit report to write, or NULL. */
     bool details;        /* Whether --details was given. */
