@@ -13,6 +13,13 @@
 #include "sim/run/symptoms.h"
 #include "sim/stall/rejections.h"
 
+const struct sim_recorder *
+sim_simulation_recorder(const struct sim_simulation *simulation)
+{
+    assert(simulation->cluster->recorder != NULL);
+    return simulation->cluster->recorder;
+}
+
 void sim_simulation_put_part(const struct sim_simulation *simulation,
                              uint64_t from_us, uint64_t to_us,
                              struct sim_json_writer *json, const char *name)

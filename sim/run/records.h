@@ -8,6 +8,12 @@
 #include "sim/explain/blame.h"
 #include "sim/simulation.h"
 
+struct sim_recorder;
+
+/* Returns the records themselves, which the run owns. */
+const struct sim_recorder *
+sim_simulation_recorder(const struct sim_simulation *simulation);
+
 /* Writes the run so far as an object: its virtual time, "end_us", and its
  * records, as one array for each of their fields. */
 void sim_simulation_put_records(const struct sim_simulation *simulation,

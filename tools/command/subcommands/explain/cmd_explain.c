@@ -19,6 +19,7 @@
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/option_types.h"
+#include "tools/command/cli/options.h"
 #include "tools/command/cli/progress_bar.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
@@ -38,6 +39,7 @@
 #include "tools/command/report/scope.h"
 #include "tools/command/runner/runner.h"
 #include "tools/command/subcommands/explain/explain_mermaid.h"
+#include "tools/command/subcommands/explain/explain_step.h"
 #include "tools/command/subcommands/explain/explain_table.h"
 
 /* Limit on the lines of an explanation without --all. */
@@ -52,8 +54,9 @@ enum format { AS_TEXT, AS_JSON, AS_MERMAID };
 struct explanation {
     struct isolated_work base; /* Lets explain() run in a child process. */
     struct subject subject;    /* The scenario or saved failure to run. */
-    bool all;  /* Whether to print every step found, and every thread. */
-    bool when; /* Whether to find when the failure became inevitable. */
+    bool all;      /* Whether to print every step found, and every thread. */
+    bool when;     /* Whether to find when the failure became inevitable. */
+    uint64_t step; /* The step to show in place of the narrative, or 0. */
     struct inevitability inevitability; /* Result of --when. */
     enum format format;                 /* The output's format. */
     struct runner_outcome outcome;      /* How the run ended. */
@@ -84,7 +87,13 @@ static const struct option_row options[] = {
      OPTION_FIELD(struct explanation, all),
      .help = "Print every step found on the way to the violation, not only the "
              "nearest ones, every thread that waits, and more of the lines "
-             "that were printed before a client program's finding."},
+             "that were printed before a client program's finding. With "
+             "--step, print the whole logs."},
+    {.name = "step",
+     .value = "N",
+     OPTION_FIELD(struct explanation, step),
+     .help = "Print only step N, and each node's role, term, vote, commit "
+             "index and log after it. The run need not fail."},
     {.name = "when",
      OPTION_FIELD(struct explanation, when),
      .help = "Also print when the failure was decided: how often the run fails "
@@ -529,13 +538,24 @@ static enum exit_code cmd_explain(const struct command_line *line)
 {
     struct explanation *explanation = line->values;
     struct subject *subject = &explanation->subject;
+    if (explanation->step > 0 &&
+        (explanation->format != AS_TEXT || explanation->when)) {
+        options_usage_error("explain", "--step cannot be combined with --json, "
+                                       "--format or --when");
+        return EXIT_BAD_INPUT;
+    }
     explanation->base.run = explain;
     subject->runner.reports_death = true;
     enum exit_code code = subject_read(subject, line);
     if (code == EXIT_AS_EXPECTED) {
-        code = isolation_is_needed_for(&subject->artifact, &subject->runner)
-                   ? explain_in_child(explanation)
-                   : explain(&explanation->base);
+        if (explanation->step > 0) {
+            code = explain_step(subject, explanation->step, explanation->all);
+        } else if (isolation_is_needed_for(&subject->artifact,
+                                           &subject->runner)) {
+            code = explain_in_child(explanation);
+        } else {
+            code = explain(&explanation->base);
+        }
         fflush(stdout);
         origin_print(origin_of_subject(subject, "explain"),
                      explanation->format == AS_TEXT ? stdout : stderr);

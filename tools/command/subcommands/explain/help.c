@@ -48,6 +48,11 @@ static const struct help_line description[] = {
     {NULL, "For an adapter that was built with -g, the guilty step is repeated "
            "in copies of the process. That shows the statement in its library, "
            "with the callers; see 'raftsim help adapters'."},
+    {NULL, "With --step N, it prints that step's trace instead, and a table of "
+           "all nodes after it. A log shows the term of each entry, as in "
+           "Figure 7 of the paper. In long logs, one column stands for all "
+           "consecutive entries that look alike. 'raftsim run --trace - "
+           "--step-numbers' lists the steps."},
     {NULL, "What a program prints on standard error is left out, unless "
            "RAFTSIM_PRINTS is set."},
     {NULL, NULL},
@@ -122,7 +127,8 @@ static const struct help_line json_output[] = {
      "\"holder\". A place has \"file\", \"line\" and \"function\", the same "
      "for its \"callers\", and lines of \"source\" from \"source_from\" on, "
      "which the first caller of \"statement\" has too. Its line is 0 if only "
-     "the function is known, and \"hint\" then says how to get lines. Each of "
+     "the function is known, and \"hint\" then says how to get lines. It also "
+     "warns of a source that is newer than its build. Each of "
      "\"printed\" has "
      "a \"node\" and its last \"lines\", with their \"steps\". That of a "
      "client program has its number as \"program\", and the node 0. With "
@@ -136,10 +142,11 @@ static const struct help_line json_output[] = {
 
 static const struct help_line exit_status[] = {
     {"0", "A violation or a broken contract was explained, or the last steps "
-          "before a node ended its process were shown."},
+          "before a node ended its process were shown, or the step of --step."},
     {"1", "No property was violated. The run met the scenario's expectations, "
           "or only missed some of them, which is explained."},
-    {"2", "Wrong usage, a file that cannot be read, or an invalid scenario."},
+    {"2", "Wrong usage, a file that cannot be read, an invalid scenario, or a "
+          "--step that the run does not complete."},
     {"3", "The node ended its process, and the file is not a saved failure of "
           "that; or memory ran out."},
     {"130", "Interrupted (Ctrl-C) before a violation."},
@@ -158,6 +165,7 @@ static const struct help_line common_options[] = {
     {"node", "the Raft to run; a saved failure names its own"},
     {"seed", "use this seed instead of the scenario's own"},
     {"all", "print every step that led to the failure"},
+    {"step", "print the state and log of each node after step N"},
     {"when", "also find the moment that decided the failure"},
     {"format", "print text, json or mermaid"},
     {NULL, NULL},
