@@ -1,9 +1,11 @@
-/* A listener is told of a run's events and new leaders as they happen. It costs
- * nothing in other steps, and cannot change the run. */
+/* A listener is told of a run's events, new leaders and clients as they happen.
+ * It costs nothing in other steps, and cannot change the run. */
 #ifndef SIM_TRACE_LISTENER_H
 #define SIM_TRACE_LISTENER_H
 
 #include "sim/trace/event.h"
+
+struct sim_client_action;
 
 /* To add context, embed this as a first member. */
 struct sim_listener {
@@ -11,6 +13,10 @@ struct sim_listener {
                   const struct sim_world_event *event);
     void (*leader)(struct sim_listener *self, uint64_t time_us, uint32_t node,
                    uint64_t term);
+    /* `origin` is the action that has just made the request, or NULL. */
+    void (*client)(struct sim_listener *self, uint64_t time_us,
+                   const struct sim_client_action *action,
+                   const struct sim_action *origin);
 };
 
 struct sim_simulation;

@@ -86,7 +86,7 @@
     Leader Completeness   held, checked 1 time
     State Machine Safety  held, checked 501 times
     hash                  4eb669cd8301bf57
-    The same seed gives this run and this checksum. --details prints more.
+    The same seed gives this run and this hash. --details prints more.
   
   AS EXPECTED (raftsim's built-in library)
   $ raftsim run s.json --double-check 1 | grep -v 'double check' | diff - out
@@ -153,7 +153,7 @@
 ## A shortened timeline accounts for every leader
 
   $ raftsim run test/churn >out; pick 'more events' <out
-  ... 63 more events, with 10 new leaders (-v prints all)
+  ... 63 more events, with 10 new leaders (see the --trace)
   $ echo $(($(grep -c 'becomes leader' out) + $(pick -o '[0-9]+ new leader' <out | tr -dc 0-9))) elected
   13 elected
   $ raftsim run test/churn --details | pick -o '[0-9]+ elected'
@@ -202,3 +202,17 @@ The name is not used if it would mean a file of the user's.
   $ named raftsim run scenarios/test/churn.json "${unmet[@]}"
   raftsim explain scenarios/test/churn.json
   raftsim run scenarios/test/churn.json
+
+## The script's own writes and reads are shown with the node that answers
+
+  $ echo '{"faults": [{"at": "0s", "expire_timer": 1}, {"at": "1s", "isolate": 1},
+  >   {"at": "1s", "propose": {"to": 1, "key": "k", "value": "a value that is long"}},
+  >   {"at": "3s", "read": {"to": "leader", "key": "k", "client": 1}},
+  >   {"at": "4s", "read": {"to": "leader", "key": "other"}}]}' >s.json
+  $ raftsim run s.json | pick 'write|read'
+  1.000 s a client asks node 1 to write k = a value that is ...
+  1.512 s node 3 confirms the write k = a value that is ...
+  3.000 s a client asks node 3 to read k
+  3.009 s node 3 answers the read with k = a value that is ...
+  4.000 s a client asks node 3 to read other
+  4.006 s node 3 answers the read with other = nothing

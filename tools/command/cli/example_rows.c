@@ -99,6 +99,10 @@ const struct example example_rows[] = {
      .words = "nemeses nemesis every interval period repeat times count loop "
               "flap random chaos",
      .is_common = true},
+    {"faults.after", "To repeat a fault exactly twice, list it twice",
+     "'faults': [{'after': '1s', 'crash': 'leader', 'for': '500ms'}, {'after': "
+     "'1s', 'crash': 'leader', 'for': '500ms'}]",
+     .words = "repeat times count limit"},
     {"nemeses.odds", "A node crashes during 1% of its writes",
      "'nemeses': [{'when': {'writing': 'any'}, 'odds': '1%', 'crash': 'it', "
      "'for': '1s'}]",
@@ -127,7 +131,8 @@ const struct example example_rows[] = {
      "'pre_vote': false}",
      .words = "raft config setting option"},
     {"snapshots", "Nodes make a snapshot every 100 entries",
-     "'snapshots': {'every': 100}", .words = "snapshot compaction"},
+     "'snapshots': {'every': 100}", .words = "snapshot compaction",
+     .is_common = true},
     {"members", "Node 3 begins as a learner",
      "'members': [1, 2, {'node': 3, 'as': 'learner'}]",
      .words = "member learner witness witnesses"},

@@ -131,7 +131,7 @@ static void print_checks(const struct report *report, FILE *out)
                     ? "up to the interruption"
                     : "in every step");
     }
-    fputs("  The same seed gives this run and this checksum. --details "
+    fputs("  The same seed gives this run and this hash. --details "
           "prints more.\n",
           out);
 }

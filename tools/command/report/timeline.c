@@ -7,9 +7,13 @@
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
+#include "sim/base/utf8.h"
+#include "sim/clients/clients.h"
 #include "sim/configuration.h"
+#include "sim/history/linearizability.h"
 #include "sim/scenario/action_table.h"
 #include "tools/command/cli/screenful.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/report/fault_text.h"
 
 #define COLUMNS 80u
@@ -20,6 +24,11 @@
 /* Equal events of one instant share a line, if it is among the last so many. A
  * crash with lost writes, for example, has two events for each node. */
 #define SHARED_LINES 3u
+
+/* So many of the script's requests can be followed at a time. */
+#define MAX_SCRIPTED SCREENFUL_ROWS
+
+#define MAX_SHOWN_BYTES 16u /* Of a key or a value. */
 
 struct line {
     uint64_t time_us;
@@ -33,6 +42,8 @@ struct timeline {
     struct sim_listener listener;
     uint32_t n_nodes;
     uint64_t n_lines, n_leaders;
+    uint32_t scripted[MAX_SCRIPTED]; /* The clients with such a request. */
+    size_t n_scripted;
     struct line lines[2 * KEPT_LINES]; /* The second half is a ring. */
 };
 
@@ -133,10 +144,90 @@ static void on_event(struct sim_listener *self, uint64_t time_us,
     }
 }
 
+/* Returns a key or a value as it is safe to print. */
+static struct sim_phrase shown(const uint8_t *bytes, uint32_t size)
+{
+    if (bytes == NULL) {
+        return sim_phrase("nothing");
+    }
+    bool is_cut = size > MAX_SHOWN_BYTES;
+    struct sim_phrase phrase =
+        sim_phrase("%.*s%s", (int)(is_cut ? MAX_SHOWN_BYTES : size),
+                   (const char *)bytes, is_cut ? "..." : "");
+    sim_utf8_clean(phrase.text);
+    terminal_make_plain(phrase.text, TERMINAL_ONE_LINE);
+    return phrase;
+}
+
+/* Describes the operation that the action begins, or else the one that it ends.
+ */
+static struct sim_phrase
+describe_operation(const struct sim_client_action *action)
+{
+    bool begins = action->begun != SIM_NO_OPERATION;
+    const struct sim_history_operation *operation =
+        sim_history_get(sim_clients_history(action->clients),
+                        begins ? action->begun : action->ended);
+    bool reads = operation->request.kind == SIM_HISTORY_READ;
+    uint32_t size = 0;
+    const uint8_t *bytes =
+        sim_clients_key(action->clients, operation->request.key, &size);
+    const struct sim_phrase key = shown(bytes, size);
+    if (reads && begins) {
+        return sim_phrase("a client asks node %" PRIu32 " to read %s",
+                          action->node, key.text);
+    }
+
+    bytes = sim_clients_value(
+        action->clients,
+        reads ? operation->result.value : operation->request.value, &size);
+    const struct sim_phrase pair = sim_phrase(
+        "%s %s %s", key.text, operation->request.appends ? "+=" : "=",
+        shown(bytes, size).text);
+    if (begins) {
+        return sim_phrase("a client asks node %" PRIu32 " to write %s",
+                          action->node, pair.text);
+    }
+    bool is_refused = operation->request.kind == SIM_HISTORY_COMPARE_AND_SET &&
+                      !operation->result.succeeded;
+    const char *verb = is_refused ? "refuses the write" : "confirms the write";
+    return sim_phrase("node %" PRIu32 " %s %s", operation->result.node,
+                      reads ? "answers the read with" : verb, pair.text);
+}
+
+/* Follows the requests of the script, but not those of the workload or a
+ * nemesis. */
+static void on_client(struct sim_listener *self, uint64_t time_us,
+                      const struct sim_client_action *action,
+                      const struct sim_action *origin)
+{
+    struct timeline *timeline = (struct timeline *)self;
+    size_t at = 0;
+    while (at < timeline->n_scripted &&
+           timeline->scripted[at] != action->client) {
+        at++;
+    }
+    if (at == timeline->n_scripted) {
+        if (origin == NULL || sim_action_effect(origin) != SIM_EFFECT_CLIENT ||
+            strcmp(origin->list, "/faults") != 0 ||
+            action->ended != SIM_NO_OPERATION || at == MAX_SCRIPTED) {
+            return;
+        }
+        timeline->scripted[timeline->n_scripted++] = action->client;
+    }
+
+    if (action->begun != SIM_NO_OPERATION) {
+        timeline_add(timeline, time_us, describe_operation(action).text);
+    } else if (action->ended != SIM_NO_OPERATION) {
+        timeline_add(timeline, time_us, describe_operation(action).text);
+        timeline->scripted[at] = timeline->scripted[--timeline->n_scripted];
+    }
+}
+
 struct timeline *timeline_new(uint32_t n_nodes)
 {
     struct timeline *timeline = sim_calloc(1, sizeof *timeline);
-    timeline->listener = (struct sim_listener){on_event, on_leader};
+    timeline->listener = (struct sim_listener){on_event, on_leader, on_client};
     timeline->n_nodes = n_nodes;
     return timeline;
 }
@@ -190,7 +281,7 @@ void timeline_print(const struct timeline *timeline, unsigned max_rows,
         if (n_leaders > 0) {
             fprintf(out, ", with %s", sim_count(n_leaders, "new leader").text);
         }
-        fputs(" (-v prints all)\n", out);
+        fputs(" (see the --trace)\n", out);
     }
     for (uint64_t i = count - n_last; i < count; i++) {
         print_line(&lines[slot_of(i)], width, out);

@@ -5,6 +5,7 @@
 
 #include "sim/base/text.h"
 #include "sim/check/checker.h"
+#include "sim/check/checks.h"
 #include "sim/faults/asks.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/strvec.h"
@@ -248,11 +249,17 @@ static void print_node_gaps(const char **label,
     list_missing_features(&gaps, scope_missing(scope, lacks));
     print_gaps(label, &gaps, " (not declared)", out);
 
-    add_gap(&gaps, __builtin_popcount(verdict->unchecked), "property",
-            "properties");
+    int n_unchecked = __builtin_popcount(verdict->unchecked);
+    if (n_unchecked == 1) {
+        strvec_add(&gaps, "%s",
+                   sim_property_heading(
+                       (enum sim_property)__builtin_ctz(verdict->unchecked)));
+    } else {
+        add_gap(&gaps, n_unchecked, "property", "properties");
+    }
     add_gap(&gaps, (int)scope_count_rules_off(scope, false),
             "rule of the paper", "rules of the paper");
-    print_gaps(label, &gaps, " (not checkable in this node)", out);
+    print_gaps(label, &gaps, " (raftsim sees too little)", out);
 }
 
 /* Prints what these runs have not come to. */
@@ -308,7 +315,7 @@ static void print_advice(const struct test_verdict *verdict, FILE *out)
         test_verdict_runs(verdict) < verdict->pairs.runs_for_all) {
         sim_text_add(&text,
                      "give --runs %" PRIu64
-                     ", which tries all pairs of kinds of fault",
+                     " to try every kind of fault after every other",
                      verdict->pairs.runs_for_all);
         test_print_row(&label, &text, out);
     }

@@ -45,7 +45,7 @@ void test_print_held_properties(const struct test_verdict *verdict, FILE *out)
     if (text.size > 0) {
         sim_text_put(
             &text,
-            " held, but raftsim did some of that work in place of your Raft");
+            " held, but raftsim stood in for your code that is not tested");
     }
     test_print_row(&(const char *){"Partly tested"}, &text, out);
 }
