@@ -23,6 +23,7 @@ from pathlib import Path
 
 RAFTSIM, NODES = (str(Path(path).resolve()) for path in sys.argv[1:3])
 TESTS = Path(__file__).resolve().parents[1]
+ENDS = Path(NODES, "nodes/native/ends")
 PROMPT = re.compile(r"\((Pdb|gdb)\) $")
 # The scenario keys for a run without clients and without a check of progress.
 NO_CLIENTS = {"workload": {"clients": 0}, "expect": {"progress_within": "never"}}
@@ -275,7 +276,7 @@ class Gdb(Folder):
         self.assertIn("steps, as recorded:", gdb.type("continue"))
 
 
-@unittest.skipIf(shutil.which("gdb") is None or not Path(NODES, "native/ends").exists(),
+@unittest.skipIf(shutil.which("gdb") is None or not ENDS.exists(),
                  "there is no gdb, or no native kit")
 class NativeGdb(Folder):
     """Tests debugging a native server, which runs as a process of its own, with gdb."""
@@ -284,7 +285,7 @@ class NativeGdb(Folder):
         """Node 2 aborts."""
         super().setUp()
         (self.folder / "n.json").write_text(json.dumps({
-            "command": f"{NODES}/native/ends abort", "election_timeout_ms": [150, 300],
+            "command": f"{ENDS} abort", "election_timeout_ms": [150, 300],
             "addresses": ["127.0.0.1:{7000+node}"], "client": {"protocol": "redis"}}))
         self.save("n.json", duration="1s", **NO_CLIENTS)
 
@@ -308,7 +309,7 @@ class NativeGdb(Folder):
         gdb = self.debug("--step", str(report["diagnosis"]["step"]))
         self.assertIn("Node 2 is stopped", gdb.output)
         gdb.type("break end")
-        self.assertRegex(gdb.type("continue"), r"Breakpoint 2, end \(\)")
+        self.assertRegex(gdb.type("continue"), r"Breakpoint 2(\.\d)?, end \(\)")
         self.assertIn('is("null")', gdb.type("next"))
         gdb.type("continue")
         self.assertRegex(gdb.type("backtrace"), r" in end \(\) at ")
