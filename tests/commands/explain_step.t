@@ -97,6 +97,36 @@ One step of a run: its number in the trace, and the state that `explain --step` 
   These nodes hide their logs.
   ?: The node does not show this.
 
+## A node that hides only its log shows what it has applied (all)
+
+  $ scenario >busy.json
+  $ state busy.json --step 200 --node 'python3 -S ../tests/nodes/complete.py no-log' | pick -o "\| a|'a' marks.*" | uniq
+  | a
+  'a' marks an entry that was applied.
+
+## Different logs with one index and term are marked, and the violation is shown (all)
+
+This follower does not compare the term of the previous entry.
+
+  $ raftsim help template | sed 's/m\["prev_term"\]/self.term_at(m["prev_index"])/' >careless.py
+  $ scenario '"nodes": 2, "initial": [{"node": 1, "log": [2]}, {"node": 2, "log": [1]}],
+  >   "workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": 1}]' >twins.json
+  $ run='twins.json --node careless.py'
+  $ state $run --step "$(step_of '] 2  writes.*entr' $run)"
+  node  role          term vote commit  index  1  2
+     1  leader           3    1      0      |  2 *3
+     2  follower         3    1      0      |  1 *3
+  
+  This is the state after the step.
+  A log shows the term of each entry.
+  State that the nodes do not show is inferred from their outputs, and may lag.
+  *: Another log has the same term here, but differs in or before this entry.
+  
+  A property is violated:
+    Log Matching (paper, Figure 3) was violated at 0.014079 s: two logs contain
+    entry 2 of term 3 but differ before it: it follows entry 1 of term 1 in the
+    log of node 2, and entry 1 of term 2 in the log of node 1.
+
 ## A step that the run does not complete is an error
 
   $ refused raftsim explain s.json --step 99999 | sed 's/only [0-9]*/only N/'
