@@ -293,3 +293,12 @@ What differs from the disk in the end counts.
   $ change my_node.c "$cut; s/.timeout = timeout/&, .max_command_bytes = 40000/"
   $ verdict | pick -o '^[A-Z]+:'
   PASSED:
+
+## The example reaches the situation of every required run (all)
+
+  $ raftsim init >/dev/null; build my_*.c
+  $ verdict --json report.json | pick -o '^PASSED'
+  PASSED
+  $ grep -c missed_points report.json
+  0
+  [1]
