@@ -218,6 +218,81 @@ static const struct sim_key timing_keys[] = {
 static const struct sim_key_type timing = {SIM_FORM_OBJECT,
                                            .keys = timing_keys};
 
+/* Checks a list and stores nothing. The command applies "other_rafts" to the
+ * text, because it depends on the node. */
+static void read_unstored_list(struct scenario_reader *reader,
+                               const struct sim_json_value *value,
+                               const struct sim_key *key, void *out)
+{
+    const struct sim_key item = {key->name, .type = key->type->item};
+    if (!scenario__is_list(reader, value, key->type)) {
+        return;
+    }
+    SIM_JSON_FOR_EACH (each, &reader->json, value) {
+        scenario__read(reader, each, &item, out);
+    }
+}
+
+static void read_unstored_flag(struct scenario_reader *reader,
+                               const struct sim_json_value *value,
+                               const struct sim_key *key, void *out)
+{
+    uint64_t flag = 0;
+    (void)out;
+    scenario__parse_flag(reader, value, key, &flag);
+}
+
+static const char *need_name(size_t index)
+{
+    static const char *const names[] = {
+        "builtin",       "snapshots",
+        "members",       "joint_consensus",
+        "witnesses",     "priorities",
+        "transfer",      "reads",
+        "leases",        "sessions",
+        "pre_vote",      "check_quorum",
+        "back_pressure", "failed_allocations",
+        "initial_logs",  "lost_writes",
+        "corruption",
+    };
+    return index < sizeof names / sizeof *names ? names[index] : NULL;
+}
+
+static const struct sim_key_type need = {SIM_FORM_KEYWORD, "feature",
+                                         .name_of = need_name,
+                                         .parse = scenario__parse_keyword};
+static const struct sim_key_type needs = {
+    SIM_FORM_LIST, .item = &need,
+    .hint = "write the names of features, such as [\"pre_vote\"]",
+    .read = read_unstored_list};
+static const struct sim_key_type any_pace = {SIM_FORM_FLAG,
+                                             .read = read_unstored_flag};
+static const struct sim_key_type settings = {
+    SIM_FORM_LIST, .item = &scenario__ignored,
+    .hint = "write values of --set, such as [\"expect.leader=null\"]",
+    .read = read_unstored_list};
+
+static const struct sim_key other_rafts_keys[] = {
+    {"need", &needs,
+     .text = "The features that the scenario is about, such as "
+             "`[\"pre_vote\"]`, or `[\"builtin\"]` if it is about the built-in "
+             "library. A Raft that lacks one is checked only for safety, and "
+             "the verdict is NOT TESTED unless that fails."},
+    {"otherwise", &scenario__ignored,
+     .text = "The name of a shipped scenario that such a Raft runs instead."},
+    {"any_pace", &any_pace,
+     .text = "The least counts of commits, answers, reads and snapshots in "
+             "`expect` are lowered to 3. A program gets the load "
+             "of a portable run."},
+    {"set", &settings,
+     .text = "Changes of the scenario, as `--set` takes them: "
+             "`[\"expect.leader=null\"]`."},
+    {0},
+};
+
+static const struct sim_key_type other_rafts = {SIM_FORM_OBJECT,
+                                                .keys = other_rafts_keys};
+
 static const struct sim_key top_keys[] = {
     {"$schema", &scenario__ignored,
      .text = "For editors: the path from this file to the JSON Schema, or its "
@@ -293,6 +368,9 @@ static const struct sim_key top_keys[] = {
     {"expect", &scenario__expect, AT(expect),
      .default_text = "violate no property",
      .text = "What the run [must do](#expect)."},
+    {"other_rafts", &other_rafts, .default_text = "the same run for any Raft",
+     .text = "What the scenario needs of [a Raft other than the built-in "
+             "one](#other_rafts), and how it changes for that."},
     {0},
 };
 

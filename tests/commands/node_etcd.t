@@ -18,7 +18,7 @@ etcd's Raft library as a node, where Go was there to build it.
   $ needs_etcd
   $ for name in leader-crash nodes-1 power-loss chained add-server snapshot-install \
   >     transfer reads-from-followers lease-reads; do
-  >   run $name | tail -n 3
+  >   run $name --set other_rafts=null | tail -n 3
   > done | grep -c 'AS EXPECTED'
   9
 
@@ -33,7 +33,7 @@ is held against it. What it does wrong is.
   [1]
   $ for name in leader-crash power-loss add-server snapshot-install transfer \
   >     reads-from-followers swap-all-members; do
-  >   run $name --rules --seed 2 | tail -n 3
+  >   run $name --set other_rafts=null --rules --seed 2 | tail -n 3
   > done | grep -c 'AS EXPECTED'
   7
   $ run nodes-9-churn --rules | pick -o 'at once, though no majority has answered'

@@ -11,12 +11,12 @@ Another Raft, the toy of tests/nodes, behind an adapter.
   >     fsync-error-follower fsync-error-leader leader-crash lost-answers nodes-1 nodes-2 \
   >     nodes-49 one-way-link power-loss rolling-restarts sessions-expire torn-entry \
   >     vote-kept vote-lost wan; do
-  >   run $name --seeds 1..2 --json | grep -c as_expected
+  >   run $name --set other_rafts=null --seeds 1..2 --json | grep -c as_expected
   > done | uniq
   2
   $ run swarm --seeds 1..50 | tail -n 1
   50 of 50 runs as expected (--node ../build/tests/tick.so)
-  $ run swarm-leases --seeds 1..20 | tail -n 1
+  $ run swarm-leases --set other_rafts=null --seeds 1..20 | tail -n 1
   20 of 20 runs as expected (--node ../build/tests/tick.so)
   $ run leader-crash --double-check 1 | pick twice
   double check run twice, identical in every step
@@ -32,7 +32,6 @@ Another Raft, the toy of tests/nodes, behind an adapter.
   holds Committed on a Quorum (paper, 5.3)
   $ run transfer --details | pick '^lacks'
   lacks transfer (required), pre_vote (optional), check_quorum (optional)
-  [1]
   $ run leader-crash --json | pick -o '"lacks":[^]]*],"is_without":[^]]*]'
   "lacks":[],"is_without":["pre_vote","check_quorum"]
   $ raftsim run ../scenarios/leader-crash.json --details | grep -c lacks
@@ -47,7 +46,7 @@ Another Raft, the toy of tests/nodes, behind an adapter.
 ## Neither is it against libraft (all)
 
   $ [ -z "$(left_out libraft)" ] || exit 80
-  $ raftsim run --rules --node libraft ../scenarios/{first-election,one-way-link,snapshot-install}.json |
+  $ raftsim run --rules --node libraft ../scenarios/{first-election,one-way-link,snapshot-install}.json --set other_rafts=null |
   > tail -n 1
   3 of 3 scenarios as expected (--node libraft)
 

@@ -25,7 +25,7 @@ cannot be read. Both are the template with a few lines changed.
 
   $ sed -e 's/if self.term_at(index) == self.term:/if True:/' -e 's/m\["kind"\]/m["name"]/' \
   >     -e 's/"kind": kind/"kind": "other", "name": kind/' sound.py >opaque.py
-  $ raftsim explain ../scenarios/figure-8.json --node 'python3 opaque.py' | unwrap | pick -o 'elected by [^)]*\)|commits up to[^[]*leads term 4|Node 1 breaks it in step 25'
+  $ raftsim explain ../scenarios/figure-8.json --set other_rafts=null --node 'python3 opaque.py' | unwrap | pick -o 'elected by [^)]*\)|commits up to[^[]*leads term 4|Node 1 breaks it in step 25'
   elected by 1, 2, 3 (3 of 5 voters)
   commits up to entry 2 of term 2, acknowledged by 1, 2, 3 (3 of 5 voters), though it leads term 4
   elected by 3, 4, 5 (3 of 5 voters)

@@ -38,7 +38,7 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
 
 ## A waived rule does not excuse another expectation
 
-  $ sed 's/"violation": "linearizability"/"commits_at_least": 0/; s/"set": [0-9]*/"set": 0/' \
+  $ sed 's/"violation": "linearizability"/"commits_at_least": 0/; s/"set": [0-9][0-9]*/"set": 0/' \
   >   ../scenarios/lease-beyond-drift.json >rule.json
   $ raftsim run rule.json --rules | pick ^FAILED
   FAILED: the rule lease_excludes_leaders was broken (raftsim's built-in library)
@@ -60,10 +60,10 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
 
 ## --portable drops counts and deadlines, and lets steps be left out
 
-  $ raftsim run add-server --node $tick | pick ^FAILED
+  $ raftsim run add-server --node $tick --set other_rafts=null | pick ^FAILED
   FAILED: an expectation was not met (--node ../build/tests/tick.so)
   [1]
-  $ raftsim explain add-server --node $tick | pick 'node lacks'
+  $ raftsim explain add-server --node $tick --set other_rafts=null | pick 'node lacks'
   The node lacks what the scenario requires: members.
   [1]
   $ raftsim run add-server --node $tick --portable | tail -n 1

@@ -6,7 +6,8 @@ endif
 test('valid', raftsim,
   args: ['check', 'scenarios', 'scenarios/libraft', 'scenarios/libraft/dies',
     'scenarios/etcd', 'scenarios/etcd/dies', 'scenarios/hashicorp',
-    'scenarios/pysyncobj', 'scenarios/recipes', 'scenarios/test'],
+    'scenarios/pysyncobj', 'scenarios/recipes', 'scenarios/test',
+    'scenarios/any-raft'],
   suite: 'scenarios',
   workdir: source,
 )

@@ -30,6 +30,7 @@ static const struct exemption {
 } exemptions[] = {
     {"shrunk_with", "It tells where a file is from."},
     {"needs_timing", "It describes the run of a shrunk file."},
+    {"other_rafts", "It does not change a run of raft/."},
     {"compose", "The command replaces such a file by a scenario."},
     {"continue_after", "It is for a Raft with a known defect."},
     {"continue_at", "It is for a Raft with a known defect."},

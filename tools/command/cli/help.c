@@ -6,7 +6,7 @@
 
 const struct help_line help_run_exit[] = {
     {"0", "Every run met the scenario's expectations. That includes an "
-          "expected violation."},
+          "expected violation, and a run that is NOT TESTED."},
     {"1",
      "A property was violated, an expectation was not met, or a run was "
      "stopped by --max-steps or --max-virtual-time; with --strict, also: a "

@@ -65,6 +65,9 @@ enum exit_code subject_read(struct subject *subject,
     }
     bool good = is_failure ? read_failure(subject, &text)
                            : bytes != NULL && read_scenario(subject, &text);
+    if (good && !is_failure && code == EXIT_AS_EXPECTED) {
+        subject->unmet_needs = other_rafts_unmet(&text, simulation->node_type);
+    }
     free(bytes);
     if (!good) {
         return EXIT_BAD_INPUT;

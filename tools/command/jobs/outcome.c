@@ -259,7 +259,7 @@ static enum outcome_line read_line(const cJSON *line, struct outcome *outcome,
         }
     }
     if (strcmp(verdict, "as_expected") == 0 ||
-        strcmp(verdict, "allowed") == 0) {
+        strcmp(verdict, "not_tested") == 0 || strcmp(verdict, "allowed") == 0) {
         return OUTCOME_RESULT;
     }
     outcome->failure = sim_calloc(1, sizeof *outcome->failure);

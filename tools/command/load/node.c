@@ -38,6 +38,11 @@ bool node_is_builtin(const char *word)
     return strcmp(word, NODE_BUILTIN) == 0;
 }
 
+bool node_type_is_builtin(const struct sim_node_type *type)
+{
+    return type == &sim_raft_node_type;
+}
+
 static enum exit_code run_program(const char *word, enum launch_kind kind,
                                   const struct sim_node_type **type)
 {

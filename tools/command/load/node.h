@@ -9,6 +9,7 @@
 
 /* Returns whether the word selects raftsim's own Raft library. */
 bool node_is_builtin(const char *word);
+bool node_type_is_builtin(const struct sim_node_type *type);
 
 /* Call it first, with the arguments of main(). An adapter with a sanitizer
  * makes raftsim start anew, which is best done before any input is read.

@@ -40,3 +40,16 @@ void features_add(struct sim_text *text, uint32_t features)
         }
     }
 }
+
+char *features_describe_needs(struct unmet_needs needs)
+{
+    struct sim_text text = {0};
+    sim_text_put(&text, "the scenario needs ");
+    if (needs.builtin) {
+        sim_text_put(&text, "the built-in library");
+    } else {
+        features_add(&text, needs.features);
+        sim_text_put(&text, ", which this Raft lacks");
+    }
+    return text.bytes;
+}

@@ -8,6 +8,7 @@
 #include "sim/base/json_write.h"
 #include "sim/base/text.h"
 #include "sim/faults/asks.h"
+#include "tools/command/runner/other_rafts.h"
 
 /* Returns the name of one bit, or NULL, as sim_feature_name() does. */
 typedef const char *bit_name(uint32_t bit);
@@ -24,5 +25,8 @@ const char *features_keyword(uint32_t feature);
 
 /* Appends the features' keywords, such as "members, transfer". */
 void features_add(struct sim_text *text, uint32_t features);
+
+/* Returns "the scenario needs ...", to be freed. Some need must be unmet. */
+char *features_describe_needs(struct unmet_needs needs);
 
 #endif

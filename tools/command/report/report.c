@@ -18,6 +18,7 @@
 #include "tools/command/failure/failure.h"
 #include "tools/command/failure/replay.h"
 #include "tools/command/program/program.h"
+#include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/remark_counts.h"
 #include "tools/command/report/report_screen.h"
@@ -49,6 +50,12 @@ bool report_fails_strict(const struct report *report)
     bool idle = remark_counts_failed(&counts, 1) > 0;
     remark_counts_clear(&counts);
     return idle;
+}
+
+bool report_is_not_tested(const struct report *report)
+{
+    return unmet_needs_any(report->unmet_needs) && !report->is_allowed &&
+           report_exit_code(report) == EXIT_AS_EXPECTED;
 }
 
 enum exit_code report_exit_code(const struct report *report)
@@ -363,6 +370,13 @@ void report_print_verdict(const struct report *report, FILE *out)
         fprintf(out, ": %s is waived by --allow", failure_check_name(&failure));
         return;
     }
+    if (report_is_not_tested(report)) {
+        char *needs = features_describe_needs(report->unmet_needs);
+        terminal_print(out, TERMINAL_CAUTION, "NOT TESTED");
+        fprintf(out, ": %s", needs);
+        free(needs);
+        return;
+    }
     if (report->differs) {
         terminal_print(out, TERMINAL_BAD,
                        "FAILED: the run is not reproducible");
@@ -595,10 +609,25 @@ static void print_failure(FILE *out, const struct report *report)
     free(description);
 }
 
+static void print_not_tested(FILE *out, const struct report *report)
+{
+    print_title(out, report);
+    terminal_wrap(out, report->scenario->description, 2, terminal_width(out));
+    report_print_coverage(report, out);
+    if (report->options->simulation.checks) {
+        fputs("\n  It ran as with --portable, but only safety was checked. "
+              "Nothing was violated.\n",
+              out);
+    }
+    print_ending(out, report);
+}
+
 void report_print(const struct report *report, FILE *out)
 {
     if (report->is_short && has_failed(report)) {
         print_failure(out, report);
+    } else if (report->is_short && report_is_not_tested(report)) {
+        print_not_tested(out, report);
     } else if (report->timeline != NULL) {
         report_print_pass(report, out);
     } else {

@@ -7,6 +7,7 @@
 #include "tools/command/cli/command.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/program/cost.h"
+#include "tools/command/runner/other_rafts.h"
 #include "tools/command/runner/runner.h"
 
 struct failure;
@@ -48,6 +49,7 @@ struct report {
     const struct program_cost *cost;   /* Where its time went, or NULL. */
     const struct diagnosis *diagnosis; /* That of --identify or --diagnose. */
     struct timeline *timeline; /* That of a short report that is not quiet. */
+    struct unmet_needs unmet_needs; /* Those of the key "other_rafts". */
     bool continues; /* The run is made again, past the check that it failed. */
     const char *continues_at; /* Only at this kind of message, unless NULL. */
     bool strict;              /* --strict: remarks make the run fail. */
@@ -61,6 +63,10 @@ enum exit_code report_exit_code(const struct report *report);
 
 /* Returns whether a run that is as expected fails because of its remarks. */
 bool report_fails_strict(const struct report *report);
+
+/* Returns whether the run was safe, but the node lacks what the scenario needs.
+ */
+bool report_is_not_tested(const struct report *report);
 
 /* Returns one line that names the Raft that runs, to be freed. */
 char *report_implementation(const struct runner_options *options);

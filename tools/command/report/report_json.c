@@ -147,12 +147,16 @@ static void put_missing_features(struct sim_json_writer *json,
                                  const struct report *report)
 {
     uint32_t has = report->options->simulation.node_type->features;
+    uint32_t needed = report->unmet_needs.features;
     bit_names_put(json, "lacks",
                   sim_scenario_lacks(report->scenario,
-                                     report->options->simulation.node_type),
+                                     report->options->simulation.node_type) |
+                      needed,
                   sim_feature_name);
+    json_put_if_true(json, "needs_builtin", report->unmet_needs.builtin);
     bit_names_put(json, "is_without",
-                  sim_scenario_uses(report->scenario) & ~has, sim_feature_name);
+                  sim_scenario_uses(report->scenario) & ~has & ~needed,
+                  sim_feature_name);
 }
 
 static void put_property_counts(struct sim_json_writer *json,
@@ -419,6 +423,8 @@ void report_print_json(const struct report *report, FILE *out)
         verdict = "tested_nothing";
     } else if (report->is_allowed) {
         verdict = "allowed";
+    } else if (report_is_not_tested(report)) {
+        verdict = "not_tested";
     } else if (report->differs) {
         verdict = "not_repeatable";
     }

@@ -263,10 +263,11 @@ void report_print_missing_features(const struct report *report, FILE *out)
     uint32_t has = report->options->simulation.node_type->features;
     struct scope scope = scope_of(report->options->simulation.node_type);
     uint32_t lacks = sim_scenario_lacks(report->scenario,
-                                        report->options->simulation.node_type);
+                                        report->options->simulation.node_type) |
+                     report->unmet_needs.features;
     uint32_t required = scope_missing(&scope, lacks);
-    uint32_t optional =
-        scope_missing(&scope, sim_scenario_uses(report->scenario) & ~has);
+    uint32_t optional = scope_missing(
+        &scope, sim_scenario_uses(report->scenario) & ~has & ~lacks);
     if ((lacks | optional) == 0) {
         return;
     }

@@ -399,9 +399,8 @@ static uint64_t limit_of(cJSON *workload, uint64_t most, uint64_t usual)
     return most > 0 || is_full_size ? most : usual;
 }
 
-void adapt_to_limits(cJSON *scenario, struct program_limits limits)
+static void limit_load(cJSON *scenario, struct program_limits limits)
 {
-    limit_nodes(scenario, limits);
     if (limits.max_commands == 0 && limits.max_value_bytes == 0 &&
         limits.usual_commands == 0 && limits.usual_value_bytes == 0) {
         return;
@@ -419,4 +418,48 @@ void adapt_to_limits(cJSON *scenario, struct program_limits limits)
             limit_values(workload, bytes);
         }
     }
+}
+
+void adapt_to_limits(cJSON *scenario, struct program_limits limits)
+{
+    limit_nodes(scenario, limits);
+    limit_load(scenario, limits);
+}
+
+/* --- for the key "other_rafts" -------------------------------------------- */
+
+/* A leader's empty entry and the simulator's probe are only two commits. */
+#define COUNT_AT_ANY_PACE 3
+
+static void lower_counts(cJSON *window)
+{
+    static const char *const names[] = {"commits_at_least", "answers_at_least",
+                                        "reads_at_least", "snapshots_at_least"};
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        cJSON *count = json_member(window, names[i]);
+        if (cJSON_IsNumber(count) && count->valuedouble > COUNT_AT_ANY_PACE) {
+            cJSON_SetNumberValue(count, COUNT_AT_ANY_PACE);
+        }
+    }
+}
+
+void adapt_to_any_pace(cJSON *scenario, const struct sim_node_type *type)
+{
+    cJSON *expect = json_member(scenario, "expect");
+    lower_counts(expect);
+    JSON_FOR_EACH (window, json_member(expect, "during")) {
+        lower_counts(window);
+    }
+    limit_load(scenario, program_limits(type));
+}
+
+void adapt_to_safety(cJSON *scenario, const struct sim_node_type *type)
+{
+    adapt_make_portable(scenario, type);
+    cJSON_DeleteItemFromObjectCaseSensitive(json_member(scenario, "workload"),
+                                            "full_size");
+    adapt_to_limits(scenario, program_limits(type));
+    cJSON *expect = cJSON_CreateObject();
+    cJSON_AddStringToObject(expect, "progress_within", "never");
+    cJSON_ReplaceItemInObjectCaseSensitive(scenario, "expect", expect);
 }

@@ -31,4 +31,11 @@ void adapt_make_portable(cJSON *scenario, const struct sim_node_type *type);
  * node that runs as a child process) declares. It is idempotent. */
 void adapt_to_limits(cJSON *scenario, struct program_limits limits);
 
+/* Makes a valid scenario ask that clients are served, but not how quickly. It
+ * lowers the load to a program's limits. */
+void adapt_to_any_pace(cJSON *scenario, const struct sim_node_type *type);
+
+/* Makes a valid scenario portable, and lets it expect nothing but safety. */
+void adapt_to_safety(cJSON *scenario, const struct sim_node_type *type);
+
 #endif

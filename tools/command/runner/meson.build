@@ -4,6 +4,7 @@ command_sources += files(
   'draws.c',
   'guide.c',
   'key_path.c',
+  'other_rafts.c',
   'request.c',
   'runner.c',
   'settings.c',

@@ -27,6 +27,7 @@
 #include "tools/command/load/node.h"
 #include "tools/command/process/child.h"
 #include "tools/command/runner/adapt.h"
+#include "tools/command/runner/other_rafts.h"
 #include "tools/command/runner/settings.h"
 #include "tools/command/runner/smoke.h"
 #include "tools/command/runner/without.h"
@@ -419,6 +420,7 @@ static char *adapt(const struct run_request *request, char *bytes, size_t *size)
         adapt_make_portable(tree, request->type);
         adapt_to_limits(tree, program_limits(request->type));
         settings_restore(&request->set, set, tree);
+        cJSON_DeleteItemFromObjectCaseSensitive(tree, OTHER_RAFTS_KEY);
         cJSON_Delete(set);
     }
     if (request->election_timeout_us > 0) {
@@ -579,7 +581,8 @@ char *run_request_edit(const struct run_request *request, const char *path,
         }
         bytes = compose(request, size);
     }
-    bytes = settings_apply(&request->set, path, bytes, size);
+    bytes = other_rafts_apply(request->portable ? NULL : request->type,
+                              &request->set, path, bytes, size);
     if (bytes == NULL || !normalize(&bytes, size)) {
         return bytes;
     }

@@ -162,6 +162,7 @@ void shrink_init(struct shrink *shrink, const char *expanded, uint64_t seed,
     shrink->oracle.wanted = *failure;
     shrink_expectations(shrink->best.scenario, &shrink->oracle.wanted);
     drop(shrink->best.scenario, "needs_timing");
+    drop(shrink->best.scenario, "other_rafts");
     shrink_resolve(shrink->best.scenario);
 }
 

@@ -1,5 +1,6 @@
 /* Runs a comparison as a plan with an item for each cell. */
 #include "tools/command/subcommands/compare/compare.h"
+#include "tools/command/runner/other_rafts.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -112,6 +113,9 @@ void compare_run(struct compare *compare, const struct compare_options *options)
     struct plan_item *items = sim_calloc(n_cells, sizeof *items);
     *compare = (struct compare){.options = *options};
     compare->cells = sim_calloc(n_cells, sizeof *compare->cells);
+    struct strvec same_for_all = {0};
+    strvec_add_all(&same_for_all, &options->request.set);
+    strvec_add(&same_for_all, OTHER_RAFTS_IGNORED);
     for (size_t i = 0; i < n_cells; i++) {
         const struct compare_node *node = &options->nodes[i % options->n_nodes];
         items[i] = (struct plan_item){
@@ -120,6 +124,9 @@ void compare_run(struct compare *compare, const struct compare_options *options)
             .path = options->scenarios[i / options->n_nodes]};
         items[i].request.node = node->word;
         items[i].request.seeds.range = options->seeds;
+        if (other_rafts_changes(items[i].path, node->type)) {
+            items[i].request.set = same_for_all;
+        }
         compare->cells[i].runs =
             sim_calloc((size_t)n_seeds, sizeof *compare->cells[i].runs);
     }
@@ -133,6 +140,7 @@ void compare_run(struct compare *compare, const struct compare_options *options)
     compare->end = plan_run(&comparer.plan);
     sim_sort(compare->violations, compare->n_violations,
              sizeof *compare->violations, by_name);
+    strvec_free(&same_for_all);
     free(items);
 }
 

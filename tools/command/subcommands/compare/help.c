@@ -40,7 +40,8 @@ static const struct help_line output[] = {
      "recovering from are counted apart"},
     {"failures", "for each scenario that was not as expected, the first seed "
                  "with the worst result, and the reason; 'raftsim run FILE "
-                 "--seed N --node NAME' shows the whole run"},
+                 "--seed N --node NAME' shows the whole run, with '--set "
+                 "other_rafts=null' if the file has that key"},
     {"differences", "where the implementations say that they deviate from the "
                     "paper by choice"},
     {NULL, NULL},

@@ -325,6 +325,12 @@ static void print_when_decided(const struct inevitability *inevitability,
 /* Prints the features that the node lacks, which often explain the failure. */
 static void print_missing_features(const struct subject *subject, FILE *out)
 {
+    if (unmet_needs_any(subject->unmet_needs)) {
+        char *needs = features_describe_needs(subject->unmet_needs);
+        fprintf(out, "  Only safety is checked: %s.\n", needs);
+        free(needs);
+        return;
+    }
     struct sim_text names = {0};
     features_add(&names, sim_scenario_asks(subject->scenario) &
                              ~subject->runner.simulation.node_type->features);

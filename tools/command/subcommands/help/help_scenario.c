@@ -126,6 +126,7 @@ static const struct table {
     {"expect", "expect", KEYS_ALL, "EXPECT",
      "'raftsim help properties' lists the properties, and 'raftsim help rules' "
      "the rules."},
+    {"other_rafts", "other_rafts", KEYS_ALL, "OTHER_RAFTS", NULL},
     {"needs_timing", "needs_timing", KEYS_ALL, "NEEDS_TIMING", NULL},
 };
 

@@ -1,5 +1,6 @@
 /* Runs a measurement as a plan with an item for each row. */
 #include "tools/command/subcommands/measure/measure.h"
+#include "tools/command/runner/other_rafts.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -38,6 +39,11 @@ static bool read_scenario(struct measurement *measurement, struct row *row)
     size_t size = 0;
     if (!run_request_is_fixed("measure", measurement->path)) {
         return false;
+    }
+    /* Figures can be compared only if every Raft has the same load. */
+    if (!row->request.portable &&
+        other_rafts_changes(measurement->path, row->request.type)) {
+        strvec_add(&row->request.set, OTHER_RAFTS_IGNORED);
     }
     row->text = run_request_read(&row->request, measurement->path, &size);
     struct sim_scenario *scenario =

@@ -19,6 +19,7 @@
 #include "tools/command/process/child.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
+#include "tools/command/report/features.h"
 #include "tools/command/report/files.h"
 #include "tools/command/report/junit.h"
 #include "tools/command/runner/draws.h"
@@ -207,11 +208,11 @@ static enum exit_code run_file(struct run *run, const char *const *files, int i)
     return code;
 }
 
-/* Adds a case for the file just run, with its entry in `failures`, if any. */
-static void add_junit_case(struct junit_suite *suite,
-                           const struct failure_list *failures,
+/* Adds a case for the file just run, with its failure or unmet needs. */
+static void add_junit_case(struct junit_suite *suite, const struct run *run,
                            const char *path, enum exit_code code)
 {
+    const struct failure_list *failures = run->failures;
     struct junit_case one = {.name = path};
     const struct failure_list_entry *last =
         failures->count > 0 ? &failures->entries[failures->count - 1] : NULL;
@@ -224,6 +225,10 @@ static void add_junit_case(struct junit_suite *suite,
         sim_text_add(&one.text, "To reproduce it: %s\n", last->command);
     } else if (one.failure != NULL) {
         sim_text_put(&one.message, "the run did not finish");
+    } else if (unmet_needs_any(run->state->unmet_needs)) {
+        char *needs = features_describe_needs(run->state->unmet_needs);
+        sim_text_put(&one.message, needs);
+        free(needs);
     }
     junit_add(suite, one);
 }
@@ -249,15 +254,16 @@ static enum exit_code run_files(struct run *run, const char *const *files,
     int good = 0;
     for (int i = 0;
          i < count && !run->state->io_failed && code != EXIT_INTERRUPTED; i++) {
+        run->state->unmet_needs = (struct unmet_needs){0};
         enum exit_code one = run_file(run, files, i);
         if (program_is_refused(run->runner.simulation.node_type)) {
-            add_junit_case(&suite, run->failures, files[i], EXIT_BAD_INPUT);
+            add_junit_case(&suite, run, files[i], EXIT_BAD_INPUT);
             write_junit(run, &suite);
             return EXIT_BAD_INPUT;
         }
         code = one > code ? one : code;
         good += one == EXIT_AS_EXPECTED ? 1 : 0;
-        add_junit_case(&suite, run->failures, files[i], one);
+        add_junit_case(&suite, run, files[i], one);
     }
     if (!write_junit(run, &suite) && code < EXIT_BAD_INPUT) {
         code = EXIT_BAD_INPUT;
@@ -266,12 +272,10 @@ static enum exit_code run_files(struct run *run, const char *const *files,
         failure_list_print(run->failures, stdout);
         fputs(run->request.quiet ? "" : "\n", stdout);
         run_print_origins(run);
-        printf("%d of %d scenarios as expected", good, count);
-        report_end_verdict(&run->runner, stdout);
+        run_print_counts(run, (uint64_t)good, (uint64_t)count, "scenario");
     } else if (!run->request.json && run->request.quiet && good == 1) {
         run_print_origins(run);
-        fputs("1 of 1 scenario as expected", stdout);
-        report_end_verdict(&run->runner, stdout);
+        run_print_counts(run, 1, 1, "scenario");
     }
     return code;
 }

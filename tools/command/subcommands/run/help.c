@@ -83,6 +83,9 @@ static const struct help_line json[] = {
     {"drawn", "'drew': each value by its path"},
     {"lacks, is_without", "'lacks': required, optional; with joint_consensus "
                           "for 'joint'"},
+    {"needs_builtin",
+     "true if the key other_rafts needs the built-in library; with any unmet "
+     "need, a safe run's verdict is not_tested"},
     {"leaderless_us", "'availability', with observed_us, recoveries, "
                       "longest_recovery_us, and their sum recovery_us"},
     {"unrecovered", "faults without a recovery at the end; unrecovered_us is "

@@ -24,7 +24,9 @@ struct run_state {
     uint64_t seed;
     char draws[DRAWS_SIZE]; /* Seeds that chose its settings: "17,4", or "". */
     uint64_t n_done, n_passed; /* Counts of the earlier runs. */
-    bool io_failed;            /* Whether some output could not be written. */
+    uint64_t n_not_tested;     /* Those of `n_passed` that had unmet needs. */
+    struct unmet_needs unmet_needs; /* Those of the last such run. */
+    bool io_failed; /* Whether some output could not be written. */
 };
 
 struct run {
@@ -66,6 +68,11 @@ enum exit_code run_finish(struct run *run, enum exit_code code);
 void run_add_origin(struct run *run, const char *path,
                     const struct sim_scenario *scenario);
 void run_print_origins(const struct run *run);
+
+/* Prints the line "3 of 5 runs as expected", with another `noun` than "run" if
+ * need be. Runs that were not tested are taken out of `n_passed`. */
+void run_print_counts(const struct run *run, uint64_t n_passed, uint64_t n_done,
+                      const char *noun);
 
 /* Returns whether to be short: JSON with --brief, or text with many seeds. */
 bool run_is_brief(const struct run *run);

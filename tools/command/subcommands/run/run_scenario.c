@@ -29,6 +29,7 @@
 #include "tools/command/program/lines.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
+#include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/origin.h"
 #include "tools/command/report/timeline.h"
@@ -88,16 +89,53 @@ void run_print_origins(const struct run *run)
     }
 }
 
+/* --- scenarios that need what the node lacks ------------------------------ */
+
+/* The remark tells sweeps and --strict that the scenario's claim is untested.
+ */
+static void remark_unmet_needs(struct unmet_needs needs,
+                               struct sim_remarks *remarks)
+{
+    if (unmet_needs_any(needs)) {
+        char *text = features_describe_needs(needs);
+        sim_remarks_add(remarks, SIM_REMARK_MISSED, "/" OTHER_RAFTS_KEY "/need",
+                        "%s, so only safety was checked", text);
+        free(text);
+    }
+}
+
+void run_print_counts(const struct run *run, uint64_t n_passed, uint64_t n_done,
+                      const char *noun)
+{
+    uint64_t n_not_tested = run->state->n_not_tested;
+    printf("%" PRIu64 " of %s as expected", n_passed - n_not_tested,
+           sim_count(n_done, noun).text);
+    if (n_not_tested > 0) {
+        printf(", %" PRIu64 " %s what this Raft lacks", n_not_tested,
+               n_not_tested == 1 ? "needs" : "need");
+    }
+    if (n_not_tested > 0 && n_passed < n_done) {
+        printf(", %" PRIu64 " failed", n_done - n_passed);
+    }
+    report_end_verdict(&run->runner, stdout);
+}
+
 /* --- the run -------------------------------------------------------------- */
 
-/* Even -q says that a regression test has passed without showing a fix. */
+/* Even -q says that a regression test has passed without showing a fix, and
+ * that a scenario was not tested. */
 static void print_doubt(const struct report *report)
 {
     const struct sim_remark *doubt = regression_doubt(report->remarks);
     if (doubt != NULL) {
         printf("%s: %s\n", input_name(report->path), doubt->text);
-        fflush(stdout);
     }
+    if (report_is_not_tested(report)) {
+        char *needs = features_describe_needs(report->unmet_needs);
+        printf("%s: %s\n", input_name(report->path), needs);
+        free(needs);
+    }
+    fflush(stdout);
 }
 
 static bool is_on_one_screen(const struct run *run)
@@ -221,6 +259,10 @@ static void print_with_commands(struct run *run, struct report *report,
     report->repro_command = repeat;
     report->explain_command = explain;
     print_report(run, report, surplus);
+    if (report_is_not_tested(report)) {
+        run->state->n_not_tested++;
+        run->state->unmet_needs = report->unmet_needs;
+    }
     if (report_exit_code(report) != EXIT_AS_EXPECTED) {
         char problem[REPORT_PROBLEM_SIZE];
         report_problem(report, problem);
@@ -442,6 +484,8 @@ static enum exit_code run_once(struct run *run, const char *path,
         return EXIT_BAD_INPUT;
     }
     regression_remark(scenario, &run->runner, &outcome.result, &remarks);
+    report.unmet_needs = other_rafts_unmet(text, simulation->node_type);
+    remark_unmet_needs(report.unmet_needs, &remarks);
     report.is_allowed = waive_if_allowed(run, &report, &remarks);
     if (run->remarks != NULL && check_to_survive(run, &report) == 0) {
         remark_counts_add_run(run->remarks, &remarks, seed);

@@ -233,9 +233,7 @@ static void print_total(const struct seed_loop *loop)
                                     input_name(loop->files[i].path), stdout);
     }
     run_print_origins(run);
-    printf("%" PRIu64 " of %s as expected", run->state->n_passed,
-           sim_count(run->state->n_done, "run").text);
-    report_end_verdict(&run->runner, stdout);
+    run_print_counts(run, run->state->n_passed, run->state->n_done, "run");
     if (run->request.double_check > 0) {
         printf("%" PRIu64 " of them run twice and compared step by step\n",
                loop->n_double_checked);
@@ -310,7 +308,8 @@ static void print_end_by_death(const struct run *run)
     fprintf(out,
             "%" PRIu64 " of %s as expected; later seeds were "
             "not run, which 'raftsim sweep' does",
-            state->n_passed, sim_count(state->n_done + 1, "run").text);
+            state->n_passed - state->n_not_tested,
+            sim_count(state->n_done + 1, "run").text);
     report_end_verdict(&run->runner, out);
     if (!run->request.json && run->failures->count > 1) {
         printf("To reproduce the first failure: %s\n",
