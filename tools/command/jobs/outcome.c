@@ -9,6 +9,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "sim/check/stall_kind.h"
+#include "sim/check/survivable.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/diagnosis/diagnosis.h"

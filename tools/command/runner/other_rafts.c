@@ -1,5 +1,6 @@
 #include "tools/command/runner/other_rafts.h"
 
+#include <cjson/cJSON.h>
 #include <stdlib.h>
 #include <string.h>
 

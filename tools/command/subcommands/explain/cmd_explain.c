@@ -37,6 +37,7 @@
 #include "tools/command/report/origin.h"
 #include "tools/command/report/report.h"
 #include "tools/command/report/scope.h"
+#include "tools/command/runner/other_rafts.h"
 #include "tools/command/runner/runner.h"
 #include "tools/command/subcommands/explain/explain_mermaid.h"
 #include "tools/command/subcommands/explain/explain_step.h"

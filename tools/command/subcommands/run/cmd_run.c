@@ -23,6 +23,7 @@
 #include "tools/command/report/files.h"
 #include "tools/command/report/junit.h"
 #include "tools/command/runner/draws.h"
+#include "tools/command/runner/other_rafts.h"
 #include "tools/command/runner/runner.h"
 #include "tools/command/subcommands/run/run.h"
 

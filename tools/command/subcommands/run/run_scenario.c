@@ -34,6 +34,7 @@
 #include "tools/command/report/origin.h"
 #include "tools/command/report/timeline.h"
 #include "tools/command/runner/draws.h"
+#include "tools/command/runner/other_rafts.h"
 #include "tools/command/runner/runner.h"
 #include "tools/command/runner/tail.h"
 #include "tools/command/subcommands/run/run.h"
