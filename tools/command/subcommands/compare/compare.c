@@ -1,6 +1,6 @@
 /* Runs a comparison as a plan with an item for each cell. */
-#include "tools/command/cli/strvec.h"
 #include "tools/command/subcommands/compare/compare.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/runner/other_rafts.h"
 
 #include <stdlib.h>
