@@ -1,13 +1,13 @@
 /* Runs a comparison as a plan with an item for each cell. */
 #include "tools/command/subcommands/compare/compare.h"
-#include "tools/command/cli/strvec.h"
-#include "tools/command/runner/other_rafts.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/jobs/plan.h"
+#include "tools/command/runner/other_rafts.h"
 
 struct comparer {
     struct plan plan;
