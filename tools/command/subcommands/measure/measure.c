@@ -1,6 +1,5 @@
 /* Runs a measurement as a plan with an item for each row. */
 #include "tools/command/subcommands/measure/measure.h"
-#include "tools/command/runner/other_rafts.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -12,6 +11,7 @@
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/failure.h"
+#include "tools/command/runner/other_rafts.h"
 
 /* With more runs than this, neighbours form one group (statistics.h). */
 #define MAX_GROUPS 1000u
