@@ -2,4 +2,5 @@
 FROM debian:12
 WORKDIR /raftsim
 COPY . .
-RUN ./tools/quickstart
+RUN ./tools/quickstart && ninja -C build tools/raftsim-optimized
+ENV RAFTSIM=build/tools/raftsim-optimized
