@@ -37,7 +37,7 @@ its process in the way that $STRANGE names.
 
 It is the very same run.
 
-  $ for node in builtin $dies; do run crash.json --node $node | grep hash; done | uniq | wc -l
+  $ for node in builtin $dies; do run crash.json --node $node | grep '^  hash '; done | uniq | wc -l
   1
 
 ## It outlives a node that ends its process

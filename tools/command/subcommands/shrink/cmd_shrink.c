@@ -70,6 +70,7 @@ static const struct option_row options[] = {
              "as for --node, or another raftsim command (default: 'builtin', "
              "unless that is what failed)."},
     {.name = "output",
+     .abbreviations = {"o"},
      .letter = 'o',
      .value = "FILE",
      OPTION_FIELD(struct shrinker, output),
