@@ -153,7 +153,7 @@
 ## A shortened timeline accounts for every leader
 
   $ raftsim run test/churn >out; pick 'more events' <out
-  ... 63 more events, with 10 new leaders (see the --trace)
+  ... 63 more events, with 10 new leaders ('--trace -' has every step)
   $ echo $(($(grep -c 'becomes leader' out) + $(pick -o '[0-9]+ new leader' <out | tr -dc 0-9))) elected
   13 elected
   $ raftsim run test/churn --details | pick -o '[0-9]+ elected'

@@ -281,7 +281,7 @@ void timeline_print(const struct timeline *timeline, unsigned max_rows,
         if (n_leaders > 0) {
             fprintf(out, ", with %s", sim_count(n_leaders, "new leader").text);
         }
-        fputs(" (see the --trace)\n", out);
+        fputs(" ('--trace -' has every step)\n", out);
     }
     for (uint64_t i = count - n_last; i < count; i++) {
         print_line(&lines[slot_of(i)], width, out);

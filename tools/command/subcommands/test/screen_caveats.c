@@ -259,7 +259,7 @@ static void print_node_gaps(const char **label,
     }
     add_gap(&gaps, (int)scope_count_rules_off(scope, false),
             "rule of the paper", "rules of the paper");
-    print_gaps(label, &gaps, " (raftsim sees too little)", out);
+    print_gaps(label, &gaps, " (needs state that is not shown)", out);
 }
 
 /* Prints what these runs have not come to. */
