@@ -106,8 +106,10 @@ A sweep that has only single nodes can pass.
 
 ## A baseline repeats an attack without another file (all)
 
+On five nodes, the attack that does the harm continues a run, and so is not a shipped scenario.
+
   $ build old 's/if (raft->log.index..term == raft->term)/if (index > 0)/'
-  $ check old/my.so --baseline b.json --update-baseline | brief; test ! -e raftsim-failures
+  $ check old/my.so --set nodes=5 --baseline b.json --update-baseline | brief; test ! -e raftsim-failures
   Wrote b.json with 1 cause, 1 of them new.
   PASSED: 45 runs; 1 known cause ended 0% of the runs
   $ show b.json "r['causes'][0]['repeat']" >repeat; cut -c 1-9 repeat; sh repeat | pick -o '^FAILED: [a-z_]*'
