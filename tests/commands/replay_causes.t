@@ -25,7 +25,6 @@ The defect is mended, and another one shows in the search, or in the replay itse
   UNDECIDED: the check fails only at another place
   saved my.c, in on_request_vote, from raft_receive
   now my.c, in raft_receive
-  $ replay --strict >log
   [1]
   $ build my "$yields" -DFROM=15 && replay
   FAILS DIFFERENTLY
@@ -46,6 +45,7 @@ The defect is still there: on other lines, under another name, or without symbol
   UNDECIDED: the check fails only at another place
   saved my.c, in on_request_vote, from raft_receive
   now my.c, in vote, from raft_receive
+  [1]
   $ build my "$rare" -g0 && replay
   STILL FAILING with another seed
   saved my.c, in on_request_vote, from raft_receive

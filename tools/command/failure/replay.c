@@ -570,7 +570,7 @@ enum exit_code replay_exit_code(const struct replay *replay,
                                 enum exit_code code)
 {
     bool fails_undecided =
-        replay->end == REPLAY_OUTDATED ||
+        replay->end == REPLAY_OUTDATED || replay->search.n_elsewhere > 0 ||
         (replay->is_strict && replay_is_undecided(replay_state(replay)));
     enum exit_code least = fails_undecided ? EXIT_UNEXPECTED : EXIT_AS_EXPECTED;
     if (replay->end == REPLAY_INTERRUPTED) {
