@@ -57,6 +57,8 @@ The jobs of tools/ci, on small repositories. tests/machine/bare.sh also runs the
   the commit empty has no file my_node.py
   $ PYTHONPATH=$PWD base incomplete true my_node.py
   my_node.py of the commit incomplete does not start
+  $ base complete 'echo "int no_adapter;" | gcc -shared -x c - -o my.so' ./my.so
+  ./my.so of the commit complete does not start
   $ base 1234567 true my_node.py
   this clone does not have the commit 1234567
   $ base complete true "$PWD/my_node.py"
