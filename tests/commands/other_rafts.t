@@ -31,8 +31,11 @@ The shipped scenarios on Rafts other than the built-in one, and the key "other_r
   <skipped message="the scenario needs the built-in library"/>
   $ run single-server-2015 --seeds 1..2 | tail -n 1 | unnamed
   0 of 2 runs as expected, 2 need what this Raft lacks
-  $ raftsim sweep single-server-2015 --seeds 1..2 -j 1 --node $node 2>/dev/null | pick other_rafts
+  $ raftsim sweep single-server-2015 --seeds 1..10 -j 1 --node $node --junit report.xml 2>/dev/null | pick -o '[0-9]+ of 10 .*|clean.*|/other_rafts.*'
+  10 of 10 seeds safe, but NOT TESTED (1..10)
   /other_rafts/need (every seed): the scenario needs the built-in library, so only safety was checked
+  $ grep -c '<skipped' report.xml
+  1
   $ raftsim explain single-server-2015 --node $node | pick 'Only safety'
   Only safety is checked: the scenario needs the built-in library.
   [1]
@@ -60,6 +63,11 @@ The shipped scenarios on Rafts other than the built-in one, and the key "other_r
   [1]
   $ raftsim compare s.json --node builtin --node $node --seeds 1..1 -j 1 2>/dev/null | grep -c 'at least 99999'
   2
+
+A setting that fits only the file as it is written gets a hint.
+
+  $ refused run swarm-transfers --set expect.during.1.until=8s | tail -n 1
+  raftsim: the key "other_rafts" has changed the scenario for this Raft; to change it as it is written, add --set other_rafts=null
 
 Even at any pace, commands have to be committed.
 
@@ -96,7 +104,7 @@ Even at any pace, commands have to be committed.
   $ slow
   $ in_c
   $ run ../scenarios -q | tail -n 1
-  45 of 129 scenarios as expected, 84 need what this Raft lacks (--node ./my.so)
+  47 of 129 scenarios as expected, 82 need what this Raft lacks (--node ./my.so)
 
 ## The figures of the paper overwrite entries, and Figure 8 finds its defect (all)
 

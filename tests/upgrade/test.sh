@@ -11,7 +11,7 @@ seeds=$3
 # seeds that do not.
 works() {
     printf '%s: ' "$1"
-    "$raftsim" run "$2" --seeds "1..$3" --node "$nodes/$1.so" || result=1
+    "$raftsim" run "$2" --seeds "1..$3" --set other_rafts=null --node "$nodes/$1.so" || result=1
 }
 
 result=0

@@ -7,6 +7,7 @@
 #include "sim/base/bisect.h"
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "tools/command/runner/other_rafts.h"
 
 bool remark_kind_of(const char *name, enum sim_remark_kind *kind)
 {
@@ -233,6 +234,16 @@ uint64_t remark_counts_allowed(const struct remark_counts *counts)
         runs += item->kind == SIM_REMARK_ALLOWED ? item->seeds : 0;
     }
     return runs;
+}
+
+const char *remark_counts_unmet_need(const struct remark_counts *counts)
+{
+    for (size_t i = 0; i < counts->count; i++) {
+        if (strcmp(counts->items[i].pointer, OTHER_RAFTS_NEED_POINTER) == 0) {
+            return counts->items[i].text;
+        }
+    }
+    return NULL;
 }
 
 void remark_counts_print_caveats(const struct remark_counts *counts,

@@ -60,6 +60,10 @@ void remark_counts_print_briefly(const struct remark_counts *counts,
  * remark SIM_REMARK_ALLOWED, whose `pointer` names the check that failed. */
 uint64_t remark_counts_allowed(const struct remark_counts *counts);
 
+/* Returns the text of the remark that the node lacks what the scenario needs,
+ * or NULL if there is none. */
+const char *remark_counts_unmet_need(const struct remark_counts *counts);
+
 /* Prints a line for each check that was waived in the scenario at `path`, and
  * one if that is a shrunk scenario whose passes are unconfirmed. */
 void remark_counts_print_caveats(const struct remark_counts *counts,

@@ -196,6 +196,16 @@ static bool is_setting_of_key(const char *setting)
     return is_of_key;
 }
 
+/* Returns whether there are settings, and the scenario is valid with them. */
+static bool fits(const struct strvec *settings, const char *bytes, size_t size)
+{
+    char *changed =
+        settings->count > 0 ? settings_try(settings, bytes, size) : NULL;
+    bool is_valid = changed != NULL;
+    free(changed);
+    return is_valid;
+}
+
 char *other_rafts_apply(const struct sim_node_type *type,
                         const struct strvec *settings, const char *path,
                         char *bytes, size_t *size)
@@ -212,8 +222,17 @@ char *other_rafts_apply(const struct sim_node_type *type,
     }
 
     bytes = settings_apply(&before, path, bytes, size);
+    bool fit_before = bytes != NULL && fits(&after, bytes, *size);
     bytes = resolve(type, path, bytes, size);
-    bytes = bytes != NULL ? settings_apply(&after, path, bytes, size) : NULL;
+    if (bytes != NULL) {
+        bytes = settings_apply(&after, path, bytes, size);
+        if (bytes == NULL && fit_before) {
+            complain("the key \"" OTHER_RAFTS_KEY
+                     "\" has changed the scenario for this Raft; "
+                     "to change it as it is written, add "
+                     "--set " OTHER_RAFTS_IGNORED);
+        }
+    }
     strvec_free(&before);
     strvec_free(&after);
     return bytes;

@@ -12,6 +12,9 @@
 
 #define OTHER_RAFTS_KEY "other_rafts"
 
+/* The JSON pointer of the remark on a need that the node does not meet. */
+#define OTHER_RAFTS_NEED_POINTER "/" OTHER_RAFTS_KEY "/need"
+
 /* With this setting, any Raft runs a scenario as the built-in one does. */
 #define OTHER_RAFTS_IGNORED OTHER_RAFTS_KEY "=null"
 

@@ -99,7 +99,7 @@ static void remark_unmet_needs(struct unmet_needs needs,
 {
     if (unmet_needs_any(needs)) {
         char *text = features_describe_needs(needs);
-        sim_remarks_add(remarks, SIM_REMARK_MISSED, "/" OTHER_RAFTS_KEY "/need",
+        sim_remarks_add(remarks, SIM_REMARK_MISSED, OTHER_RAFTS_NEED_POINTER,
                         "%s, so only safety was checked", text);
         free(text);
     }

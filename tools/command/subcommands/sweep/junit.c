@@ -49,6 +49,7 @@ static struct junit_case case_of_scenario(const struct sweep_scenario *scenario,
                                           bool is_untested)
 {
     const struct failed_run *first = scenario->failures;
+    const char *unmet_need = remark_counts_unmet_need(&scenario->remarks);
     struct junit_case one = {.name = scenario->path};
     if (scenario->n_failures > 0) {
         one.failure = failure_name(&first->id);
@@ -59,6 +60,8 @@ static struct junit_case case_of_scenario(const struct sweep_scenario *scenario,
         sim_text_put(&one.message, UNTESTED_MESSAGE);
     } else if (scenario->seeds_run.count == 0) {
         sim_text_put(&one.message, "no seed was run");
+    } else if (unmet_need != NULL) {
+        sim_text_put(&one.message, unmet_need);
     }
     if (scenario->n_failures > 1) {
         sim_text_add(&one.message, " (and %zu more seeds)",

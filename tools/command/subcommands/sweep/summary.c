@@ -66,14 +66,16 @@ static void print_scenario(const struct sweep_report *report, uint32_t number,
         scenario->n_failures + sweep_unlisted_runs(report, number);
     uint64_t runs = ranges_size(&scenario->seeds_run);
     char *seeds = ranges_text(&scenario->seeds_run, MAX_SEED_RANGES);
+    bool is_tested = remark_counts_unmet_need(&scenario->remarks) == NULL;
     fprintf(out, "%s: ", scenario->path);
     if (runs == 0) {
         fputs("no seed was run\n", out);
     } else {
-        fprintf(out, "%" PRIu64 " of %" PRIu64 " seeds as expected (%s)\n",
-                runs - failed, runs, seeds);
+        fprintf(out, "%" PRIu64 " of %" PRIu64 " seeds %s (%s)\n",
+                runs - failed, runs,
+                is_tested ? "as expected" : "safe, but NOT TESTED", seeds);
     }
-    if (scenario->n_failures == 0 && runs >= MIN_RUNS_FOR_BOUND &&
+    if (is_tested && scenario->n_failures == 0 && runs >= MIN_RUNS_FOR_BOUND &&
         !report->guided && report->findings.count == 0 &&
         remark_counts_allowed(&scenario->remarks) == 0) {
         fprintf(out,
