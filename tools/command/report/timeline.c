@@ -209,7 +209,7 @@ static void on_client(struct sim_listener *self, uint64_t time_us,
     }
     if (at == timeline->n_scripted) {
         if (origin == NULL || sim_action_effect(origin) != SIM_EFFECT_CLIENT ||
-            strcmp(origin->list, "/faults") != 0 ||
+            origin->list == NULL || strcmp(origin->list, "/faults") != 0 ||
             action->ended != SIM_NO_OPERATION || at == MAX_SCRIPTED) {
             return;
         }
