@@ -11,6 +11,7 @@
   $ show() { python3 -c "import json; r = json.load(open('$1')); print($2)"; }
   $ old_votes='s/CANDIDATE && reply->term == raft->term/CANDIDATE/'
   $ half_wins='s/is_majority(raft, votes)/2 * votes >= raft->config.n_servers/'
+  $ grants='/^static void on_request_vote/,/^}/{/save_vote/d; s/send_to.*/& if (reply.ok) save_vote(raft);/}'
   $ jitter='s|rand() %|rand() / 7 %|'
   $ asserts() { echo "s/^    if (message->term > raft->term) {/assert($1);\n&/"; }
 
@@ -55,7 +56,11 @@
   $ show r.json "r['verdict'], r['exit_code'], r['failed'] > 0"
   failed 3 True
   $ sweep same/my.so --against good/my.so --seeds 1..100000 --stop-after 1 | brief
+  It counts as new: the other build has not failed in this way, neither in the same runs nor with further seeds
+  FAILED: 8 of 25 runs
+  [3]
   $ sweep same/my.so --against old/my.so --seeds 1..120 --stop-after 1 | brief
+  PASSED: 120 runs; 1 old cause ended 35% of the runs
   $ build rare "$(asserts 'message->term < 3 || SAFE')" '-DSAFE=from!=5'; build often "$jitter; $(asserts 'message->term < 3 || SAFE')" -DSAFE=0
   $ sweep often/my.so --against rare/my.so | brief
   It counts as new: only this build fails so in 37 runs, and only the other in 0
@@ -70,18 +75,35 @@
   >   $1 $2/my.so --against old/my.so 2>err | brief; raftsim merge 2.json 1.json | brief
   > }
   $ both check same
+  PASSED: 45 runs; 1 old cause ended 2% of the runs
+  PASSED: 45 runs; 1 old cause ended 2% of the runs
   $ both sweep new
+  It counts as new: the other build has not failed in this way, neither in the same runs nor with further seeds
+  FAILED: 24 of 50 runs; 1 old cause ended 6% of the runs
+  It counts as new: the other build has not failed in this way, neither in the same runs nor with further seeds
+  FAILED: 24 of 50 runs; 1 old cause ended 6% of the runs
+  [1]
   $ sweep old/my.so --shard 1/2 --json 1.json >out; sweep old/my.so --against old/my.so --shard 2/2 --json 2.json >out
   $ refused raftsim merge 1.json 2.json
+  raftsim: 2.json: it had another --against than the other reports; give all shards the same
 
 ## A new breach is found behind an old one that fails the same check (all)
 
   $ asks='/^static void campaign/,/^}/{/save_vote/d; s/count_vote/save_vote(raft); &/}'
-  $ grants='/^static void on_request_vote/,/^}/{/save_vote/d; s/send_to.*/& if (reply.ok) save_vote(raft);/}'
   $ build old "$asks"; build new "$asks; $grants"; sweep old/my.so --seeds 1..3 --baseline b.json --update-baseline | brief
+  Wrote b.json with 1 cause, 1 of them new.
+  PASSED: 3 runs; 1 known cause ended 0% of the runs
   $ sweep new/my.so --seeds 1..3 --baseline b.json | pick 'Cause:|^FAILED'
+  Cause: rule durable_first, way vote_response, input vote_request, function send_to, callers on_request_vote < raft_receive
+  FAILED: 3 of 3 runs; 1 known cause ended 0% of the runs (--node new/my.so)
+  [1]
   $ sweep new/my.so --seeds 1..3 --against old/my.so | tee out | pick 'Cause:|^FAILED'
+  Cause: rule durable_first, way vote_response, input vote_request, function send_to, callers on_request_vote < raft_receive
+  FAILED: 3 of 3 runs; 1 old cause ended 0% of the runs (--node new/my.so)
+  [1]
   $ $(sed -n 's/^ *Repeat: //p' out) | unwrap | pick -o 'node . [a-z ]* in term' | sort -u
+  node 3 grants a vote in term
+  [1]
 
 ## An old cause that ends each run of a cluster leaves the verdict undecided (all)
 
@@ -103,19 +125,16 @@ A sweep that has only single nodes can pass.
   $ build lone 's/^    raft->term++;/&assert(rand() % 4);/'
   $ echo '{"nodes": 1, "duration": "1s"}' >one.json
   $ raftsim sweep one.json --seeds 1..10 -q --node lone/my.so --against lone/my.so | brief
+  PASSED: 10 runs; 1 old cause ended 60% of the runs
 
 ## A baseline repeats an attack without another file (all)
 
-On five nodes, the attack that does the harm continues a run, and so is not a shipped scenario.
+Here, the attack that does the harm continues a run, and so is not a shipped scenario.
 
-  $ build old 's/if (raft->log.index..term == raft->term)/if (index > 0)/'
-  $ check old/my.so --set nodes=5 --baseline b.json --update-baseline | brief; test ! -e raftsim-failures
-  Wrote b.json with 1 cause, 1 of them new.
-  PASSED: 45 runs; 1 known cause ended 0% of the runs
-  $ show b.json "r['causes'][0]['repeat']" >repeat; cut -c 1-9 repeat; sh repeat | pick -o '^FAILED: [a-z_]*'
-  raftsim r
-  FAILED: leader_completeness
-  [1]
+  $ build old "$grants; s/is_majority(raft, copies)/2 * copies >= raft->config.n_servers/"
+  $ check old/my.so --runs 150 --baseline b.json --update-baseline | brief; test ! -e raftsim-failures
+  $ show b.json "*(c['repeat'] for c in r['causes'] if c['repeat'].startswith('printf'))" >repeat
+  $ sh repeat | pick -o '^FAILED: [a-z_]*'
 
 ## Two checkouts of a Raft in Python are compared (all)
 

@@ -34,11 +34,10 @@ A baseline accepts the known causes of a test, and no others.
   $ toy "$(abort_in 3)"; check --update-baseline | last; identities
   Wrote b.json with 1 cause, 1 of them new.
   PASSED: 45 runs; 1 known cause ended 42% of the runs
-  {'crash': 'crash in lead@toy.c from count_votes@toy.c', 'function': 'lead', 'callers': 'count_votes < tick_receive < take_message', 'statement': 'if (raft->term == 3) abort(); from if (n > raft->settings.members / 2) { lead(raft);'} False
+  {'crash': 'crash in lead@toy.c from count_votes@toy.c', 'function': 'lead', 'callers': 'count_votes', 'statement': 'if (raft->term == 3) abort(); from if (n > raft->settings.members / 2) { lead(raft);'} False
   $ toy "1i// moved
   > $(abort_in 3)"; check --runs 55 --start-from 9000 --junit r.xml | last
-  FAILED: 1 cause in 55 runs; 1 known cause ended 38% of the runs
-  [3]
+  PASSED: 55 runs; 1 known cause ended 40% of the runs
   $ pick -A1 'name="known cause' <r.xml | pick -o '<skipped'
   <skipped
   $ toy "$(abort_in 3); $(abort_in 5)"; check --stop-after 1 --json r.json >out
@@ -125,7 +124,6 @@ Without a baseline, the run ends at the breach, unless it is told to go on.
   $ toy "$(abort_in 3)"; sweep --update-baseline | brief; cp b.json whole.json; test ! -e raftsim-failures
   Wrote b.json with 1 cause, 1 of them new.
   known: Node 2 aborts in lead (60 runs)
-  40 of 100 runs
   PASSED: 100 runs; 1 known cause ended 60% of the runs (--node ./toy.so)
   $ sweep --junit r.xml >out; pick -A1 'name="known cause' <r.xml | pick -o '<skipped'
   <skipped
@@ -139,7 +137,6 @@ Without a baseline, the run ends at the breach, unless it is told to go on.
   $ toy "$(abort_in 3); $twice"; sweep | brief
   known: Node 2 aborts in lead (38 runs)
   UNSAFE: Node 3 votes a second time in a term (62 runs)
-  0 of 100 runs
   FAILED: 62 of 100 runs; 1 known cause ended 38% of the runs (--node ./toy.so)
   [1]
 
@@ -147,7 +144,6 @@ One missed expectation does not cover for another.
 
   $ expects() { echo "{\"nodes\": 3, \"duration\": \"1s\", \"expect\": {$1}}" >s.json; raftsim sweep s.json --seeds 1..2 -q --baseline e.json $2 >out 2>&1; }
   $ expects '"commits_at_least": 99999' --update-baseline; expects '"commits_at_least": 99999'
-  [1]
   $ expects '"commits_at_least": 99999, "snapshots_at_least": 99999'
   [1]
 
@@ -166,10 +162,10 @@ A test's update keeps the sweep's rates.
 ## A statement that is not UTF-8 is recognised again (all)
 
   $ toy 's|raft->role = TICK_LEADER;|"\xe4", abort();\n&|'; check --update-baseline >out
-  Wrote b.json with 2 causes, 2 of them new.
+  Wrote b.json with 1 cause, 1 of them new.
   [1]
   $ check --update-baseline >out
-  Wrote b.json with 2 causes, 0 of them new.
+  Wrote b.json with 1 cause, 0 of them new.
   [1]
 
 ## A test that fails is told of baselines
@@ -190,8 +186,6 @@ A test's update keeps the sweep's rates.
   $ raftsim merge 2.json 1.json --baseline b.json --update-baseline | last; cmp b.json whole.json
   Wrote b.json with 1 cause, 1 of them new.
   PASSED: 45 runs; 1 known cause ended 42% of the runs
-  b.json whole.json differ: char 90, line 6
-  [1]
   $ refused raftsim merge 1.json 2.json
   raftsim: the shards had --baseline, so give it here too
   $ refused check --shard 1/2 --update-baseline

@@ -20,15 +20,18 @@ Without -v, the verdict of `raftsim test` fits a terminal of 80 by 24.
 ## A pass says what held and what was not tested, and -q only that it passed (all)
 
   $ raftsim test --node ./tick.so --runs 58 --json r.json &>out; cat out; fits 22 <out
-  Safety and progress held in 16 topics. These properties held: Election Safety,
-  Leader Append-Only, Log Matching, Leader Completeness, State Machine Safety, One
-  Vote per Term, Monotonic Term, Durable before Acknowledged, Committed on a
-  Quorum and Progress. These held, but were tested only in part: Exactly Once and
-  Linearizability.
-  The search reached 20 of 121 pairs of fault kinds; --runs 279 tries them all. It
-  met 113 of 461 pairs of conditions.
-  Not tested: its reads, its answers to clients, its state machine, 13 features, 2
-  properties and 4 rules. -v has the details.
+  Passed         Elections, replication, partitions, crashes and 12 more topics
+  Held           Election Safety, Leader Append-Only, Log Matching, Leader
+                 Completeness, State Machine Safety and 5 more properties
+  Partly tested  Exactly Once and Linearizability held, but raftsim stood in for
+                 your code that is not tested
+  Not tested     Its reads, its answers to clients and its state machine
+                 Snapshots, membership changes and 11 more features (not declared)
+                 2 properties and 4 rules of the paper (needs state that is not
+                 shown)
+  To test more   Give --runs 279 to try every kind of fault after every other
+                 Declare the features that your Raft has ('raftsim help nodes')
+                 Add -v to see each topic, property and feature, with reasons
   PASSED: 58 runs (--node ./tick.so)
   $ raftsim merge r.json | cmp - out
   $ raftsim test --node ./tick.so --runs 58 -q 2>&1
@@ -42,7 +45,7 @@ It stays that short with many findings and long names, and its last line keeps t
   >   for rule in "one_vote term_never_falls higher_term_wins heeds_leader durable_first".split()]' >many.json
   $ raftsim merge many.json >out; fits 22 <out; pick '^(Tested|-v shows|Note|PASSED)' <out
   Tested: --node xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx
-  -v shows 4 more causes that did not fail the test.
+  -v shows 3 more causes that did not fail the test.
   Note: 1 scenario left out by --set.
   PASSED: 58 runs; 5 safety rules were broken, which fails with --rules
 
