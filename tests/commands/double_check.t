@@ -71,8 +71,8 @@ A saved failure of it is replayed twice as well.
 
   $ sixty() { sweep good.json --seeds 1..60 "$@"; }
   $ sixty --double-check 20 | pick 'made twice|^PASSED'
-  60 of 60 runs as expected (raftsim's built-in library)
-  3 of them run twice and compared step by step
+  3 of the runs made twice and compared step by step
+  PASSED: 60 runs (raftsim's built-in library)
   $ wrong() { sixty --command ../build/tests/raftsim-unrepeatable --double-check 20 "$@"; }
   $ wrong | pick -o '.*not reproducible.* differed in | run good.json --seed .*'
   good.json, seed 20: not reproducible: run twice, it differed in

@@ -29,13 +29,13 @@ no vote but its own. The names have characters that a shell, XML and Markdown wo
 
   $ export GITHUB_STEP_SUMMARY=summary.md
   $ raftsim sweep calm.json --seeds 1..2 -j 1 --node "$good" --json a.json --junit a.xml 2>/dev/null | tail -n 1
-  2 of 2 runs as expected (--node 'python3 good.py', with a substituted library: a.org/<b> 1.1 instead of v1.7)
+  PASSED: 2 runs (--node 'python3 good.py', with a substituted library: a.org/<b> 1.1 instead of v1.7)
   $ pick ^PASSED <summary.md
-  2 of 2 runs as expected (--node 'python3 good.py', with a substituted library: a.org/<b> 1.1 instead of v1.7)
+  PASSED: 2 runs (--node 'python3 good.py', with a substituted library: a.org/<b> 1.1 instead of v1.7)
   $ pick '<property ' <a.xml
   <property name="implementation" value="--node 'python3 good.py', with a substituted library: a.org/&lt;b&gt; 1.1 instead of v1.7"/>
   $ rm good.py; raftsim merge a.json | tail -n 1
-  2 of 2 runs as expected (--node 'python3 good.py', with a substituted library: a.org/<b> 1.1 instead of v1.7)
+  PASSED: 2 runs (--node 'python3 good.py', with a substituted library: a.org/<b> 1.1 instead of v1.7)
 
 Shards that were built with other libraries do not belong together.
 

@@ -223,4 +223,4 @@ Some seeds have to transfer leadership, so that step is needed, and no remark na
 Reports of older versions have none.
 
   $ sed 's/,"remarks":\[[^]]*\]//' all >old; raftsim merge old --strict | pick ^PASSED
-  60 of 60 runs as expected (raftsim's built-in library)
+  PASSED: 60 runs (raftsim's built-in library)

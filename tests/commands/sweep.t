@@ -113,8 +113,8 @@ The report has all.
   $ unmet() { sweep unmet.json --seeds 1..90 "$@"; }
   $ unmet --json r | tee out | pick -A 2 'more seeds'
   unmet.json: 80 more seeds failed like seed 1; not listed or saved (--max-alike 10)
-  0 of 90 runs as expected (raftsim's built-in library)
   unmet.json: none of 90 seeds met /expect/commits_at_least; the expectation itself may be wrong
+  To reproduce the first failure: raftsim run unmet.json --seed 1
   [1]
   $ grep -c ', seed ' out; members what <r | wc -l
   10
@@ -162,8 +162,9 @@ Deaths are alike, too.
   unmet.json: 80 more seeds failed like seed 1; not listed (--max-alike 10)
   [1]
   $ sed 's/"kind":"[^"]*",//g' r >old; raftsim merge old | tail -n 3
-  0 of 90 runs as expected (raftsim's built-in library)
+  unmet.json: 80 more seeds failed like seed 1; not listed (--max-alike 10)
   To reproduce the first failure: raftsim run unmet.json --seed 1
+  FAILED: 90 of 90 runs (raftsim's built-in library)
   [1]
 
 ## It takes folders and streams

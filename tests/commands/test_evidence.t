@@ -191,4 +191,4 @@ The node notes what has been printed when it is started for shrinking, whose fol
   "verdict":"passed"
   "missed_points":["busy-snapshots","slow-install"]
   $ unwrap <out | pick -o 'The install of a snapshot.*no run got there.'
-  Not tested, because no run got there: the install of a snapshot in test/busy-snapshots
+  The install of a snapshot in test/busy-snapshots and the install of a snapshot in test/slow-install (no run got there)
