@@ -5,7 +5,7 @@
   >   mkdir "$1"; (cd "$1"; raftsim init >out; sed -i -e '1i#include <assert.h>' -e "$2" my_raft.c
   >   cc -g $3 -shared -fPIC -I"$(raftsim --includedir)" my_raft.c my_node.c -o my.so)
   > }
-  $ check() { raftsim test --runs required --no-shrink --node "$@"; }
+  $ check() { { raftsim test --runs required --no-shrink --node "$@" 2>&1 >&3 | sed '\|/s, |d' >&2; } 3>&1; }
   $ sweep() { raftsim sweep test/churn --portable --seeds 1..50 -q --node "$@"; }
   $ brief() { unwrap | pick -o 'It counts as new[^.]*|No run with several nodes|(SHARD )?(PASSED|FAILED|UNDECIDED):[^(]*[a-z]'; }
   $ show() { python3 -c "import json; r = json.load(open('$1')); print($2)"; }
@@ -131,10 +131,13 @@ A sweep that has only single nodes can pass.
 
 Here, the attack that does the harm continues a run, and so is not a shipped scenario.
 
-  $ build old "$grants; s/is_majority(raft, copies)/2 * copies >= raft->config.n_servers/"
-  $ check old/my.so --runs 150 --baseline b.json --update-baseline | brief; test ! -e raftsim-failures
-  $ show b.json "*(c['repeat'] for c in r['causes'] if c['repeat'].startswith('printf'))" >repeat
+  $ build old "$grants"; build new "$grants; s/is_majority(raft, copies)/2 * copies >= raft->config.n_servers/"
+  $ check old/my.so --baseline b.json --update-baseline >out 2>&1
+  $ check new/my.so -j 1 --baseline b.json --stop-after 1 --json r.json >out; rm -r raftsim-failures
+  $ show r.json "*(f['repeat'] for f in r['findings'] if f['repeat'].startswith('printf'))" >repeat
   $ sh repeat | pick -o '^FAILED: [a-z_]*'
+  FAILED: committed_on_quorum
+  [1]
 
 ## Two checkouts of a Raft in Python are compared (all)
 
