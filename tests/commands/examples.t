@@ -52,6 +52,7 @@ With --strict, a part without effect fails the run. The built-in library has no 
   [   2.000000] -- request: replace 2 by 4 (/faults/0)
   [   2.000000] -- request: members 3 4 5 (/faults/0)
   [   3.729970] -- crash: node 2, follower of term 1, unfinished writes partly lost (/nemeses/0)
+  [   1.000000] -- crash: node 1, leader of term 1, unfinished writes partly lost (/faults/0)
   [   0.329496] -- crash: node 3, follower of term 1, unfinished writes partly lost (/nemeses/0)
   changes no step: {"expect": {"elections_at_least": 1, "commits_at_least": 100, "leader_within": "2s"}}
 
@@ -96,7 +97,7 @@ With --strict, a part without effect fails the run. The built-in library has no 
 The names that are left out also name pages or a property.
 
   $ sed -nE 's/^\| `"?([a-z_.]+)[`"].* \| .* \| .* \|$/\1/p' ../tools/manual/format.md | sort -u >names
-  $ for name in $(grep -vxE 'nodes|seed|progress' names); do
+  $ for name in $(grep -vxE 'nodes|seed|set|progress' names); do
   >   raftsim help $name | awk -v name=$name 'length > 80 || NR > 23 { print name; exit }'
   > done; wc -l <names
   \d{3} (re)

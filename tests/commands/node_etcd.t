@@ -61,7 +61,7 @@ See scenarios/etcd/README.md.
 
   $ needs_etcd
   $ grep -qs 'Version *= "3\.4\.' /usr/share/gocode/src/go.etcd.io/etcd/version/version.go || exit 80
-  $ run etcd/snapshot-ignored | unwrap | pick -o '2 answers, but its log ends .{1,150} up to entry [0-9]+' | uniq
+  $ run etcd/snapshot-ignored --details | unwrap | pick -o '2 answers, but its log ends .{1,150} up to entry [0-9]+' | uniq
   2 answers, but its log ends with entry 61 of term 2, and has not changed since 0.496687 s; leader 1 began to send node 2 a snapshot up to entry 119
   $ run etcd/dies/snapshot-unfinished | pick -o 'panic: unexpected error getting unapplied entries' | uniq
   panic: unexpected error getting unapplied entries

@@ -388,5 +388,5 @@ ASan has to know of C++ from its start.
 Such a thread also prints between two runs.
 
   $ sed -i 's/pause();/{ write(1, "tick\\n", 5); usleep(100); }/' t.c; build t.c
-  $ with sweep s.json --seeds 1..100 -q | pick -o '[0-9]+ of 100 runs'
-  100 of 100 runs
+  $ with sweep s.json --seeds 1..100 -q | pick -o '^PASSED: [0-9]+ runs'
+  PASSED: 100 runs
