@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "sim/base/remarks.h"
+#include "sim/check/checker.h"
 #include "tools/command/program/error_line.h"
 #include "tools/command/program/program.h"
 
