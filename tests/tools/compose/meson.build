@@ -1,3 +1,4 @@
 tools_units += files(
   'test_compose.c',
+  'test_data.c',
 )

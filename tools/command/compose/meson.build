@@ -1,5 +1,6 @@
 command_sources += files(
   'compose.c',
   'covering.c',
+  'data.c',
   'tables.c',
 )
