@@ -1,4 +1,5 @@
 tools_units += files(
   'test_compose.c',
   'test_data.c',
+  'test_seeds.c',
 )
