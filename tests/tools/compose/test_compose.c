@@ -36,7 +36,6 @@ static void expect_all_pairs(uint64_t support, uint64_t first_seed)
         struct composition composition =
             composition_new(support, first_seed + i);
         const uint32_t *kinds = composition.kinds;
-        free(composition.scenario);
         counts[kinds[0]][kinds[1]]++;
         counts[kinds[1]][kinds[2]]++;
     }
@@ -62,7 +61,7 @@ Test(compose, each_cycle_has_each_ordered_pair_of_kinds_once)
 static void expect_valid(uint64_t support, uint64_t seed)
 {
     struct composition composition = composition_new(support, seed);
-    const char *text = composition.scenario;
+    char *text = compose_scenario(support, seed);
     struct sim_scenario *scenario =
         sim_scenario_parse(text, strlen(text), NULL, NULL);
     cr_assert_not_null(scenario, "%s", text);
@@ -81,7 +80,7 @@ static void expect_valid(uint64_t support, uint64_t seed)
         cr_expect_lt(strlen(part->name) + 1, sizeof part->name);
     }
     sim_scenario_free(scenario);
-    free(composition.scenario);
+    free(text);
 }
 
 Test(compose, each_seed_gives_a_valid_scenario_that_the_node_supports)
@@ -99,9 +98,9 @@ static unsigned count_seeds(uint64_t count, const char *text)
 {
     unsigned found = 0;
     for (uint64_t seed = 1; seed <= count; seed++) {
-        struct composition composition = composition_new(UINT64_MAX, seed);
-        found += strstr(composition.scenario, text) != NULL;
-        free(composition.scenario);
+        char *scenario = compose_scenario(UINT64_MAX, seed);
+        found += strstr(scenario, text) != NULL;
+        free(scenario);
     }
     return found;
 }
@@ -184,13 +183,21 @@ Test(compose, a_round_has_each_lawful_triple_of_values)
     }
 }
 
+static struct sim_scenario *scenario_of(uint64_t support, uint64_t seed)
+{
+    char *text = compose_scenario(support, seed);
+    struct sim_scenario *scenario =
+        sim_scenario_parse(text, strlen(text), NULL, NULL);
+    free(text);
+    return scenario;
+}
+
 Test(compose, a_fault_that_stays_strikes_once_and_does_not_end)
 {
     unsigned n_staying = 0;
     for (uint64_t seed = 1; seed <= 100; seed++) {
         struct composition composition = composition_new(UINT64_MAX, seed);
-        struct sim_scenario *scenario = sim_scenario_parse(
-            composition.scenario, strlen(composition.scenario), NULL, NULL);
+        struct sim_scenario *scenario = scenario_of(UINT64_MAX, seed);
         const struct sim_nemesis *focus =
             &scenario->nemeses[composition.parts[composition.focus].index];
         bool stays = composition.choice.values[COMPOSE_STAY] == 1;
@@ -199,7 +206,6 @@ Test(compose, a_fault_that_stays_strikes_once_and_does_not_end)
         cr_expect(!stays ||
                   (!focus->has_duration && scenario->expect.despite_faults));
         sim_scenario_free(scenario);
-        free(composition.scenario);
     }
     cr_expect_eq(n_staying, 50);
 }
@@ -223,8 +229,7 @@ Test(compose, the_focus_strikes_in_most_runs)
     unsigned n_struck[2] = {0, 0};
     for (uint64_t seed = 1; seed <= 100; seed++) {
         struct composition composition = composition_new(support, seed);
-        struct sim_scenario *scenario = sim_scenario_parse(
-            composition.scenario, strlen(composition.scenario), NULL, NULL);
+        struct sim_scenario *scenario = scenario_of(support, seed);
         const struct sim_options options = {.seed = seed,
                                             .node_type = &sim_raft_node_type,
                                             .max_steps = SIM_UNLIMITED};
@@ -236,7 +241,6 @@ Test(compose, the_focus_strikes_in_most_runs)
                                sim_simulation_result(run)->struck);
         sim_simulation_free(run);
         sim_scenario_free(scenario);
-        free(composition.scenario);
     }
     cr_expect_gt(n_struck[0], 30);
     cr_expect_gt(n_struck[1], 30);
@@ -251,8 +255,7 @@ Test(compose, the_next_fault_often_interrupts_what_an_instant_one_has_started)
         struct composition composition = composition_new(UINT64_MAX, seed);
         const struct compose_part *first =
             &composition.parts[composition.sequence];
-        struct sim_scenario *scenario = sim_scenario_parse(
-            composition.scenario, strlen(composition.scenario), NULL, NULL);
+        struct sim_scenario *scenario = scenario_of(UINT64_MAX, seed);
         if (strcmp(first->name, "transfer") == 0) {
             n_transfers++;
             n_interrupted +=
@@ -260,7 +263,6 @@ Test(compose, the_next_fault_often_interrupts_what_an_instant_one_has_started)
                 scenario->faults[first[0].index].trigger.at_us + 15000;
         }
         sim_scenario_free(scenario);
-        free(composition.scenario);
     }
     cr_expect_gt(n_interrupted, n_transfers / 2);
     cr_expect_lt(n_interrupted, n_transfers);
@@ -284,5 +286,4 @@ Test(compose, only_the_faults_that_have_struck_are_named)
     cr_expect_str_eq(line, wanted);
     free(wanted);
     free(line);
-    free(composition.scenario);
 }

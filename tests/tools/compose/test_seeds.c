@@ -1,7 +1,6 @@
 /* The seeds of test/composed keep their scenarios in all releases, because
  * users keep commands and baselines that name them. Never renew these digests:
  * see tools/command/compose/README.md. */
-#include <cjson/cJSON.h>
 #include <criterion/criterion.h>
 #include <inttypes.h>
 #include <stdlib.h>
@@ -9,7 +8,6 @@
 
 #include "sim/base/hash.h"
 #include "sim/faults/asks.h"
-#include "tools/command/cli/json_tree.h"
 #include "tools/command/compose/compose.h"
 #include "tools/command/compose/covering.h"
 
@@ -26,15 +24,12 @@ static void add_seeds(struct sim_hash *digest, uint64_t support, uint64_t first,
 {
     for (uint64_t seed = first; seed < first + count; seed++) {
         struct composition composition = composition_new(support, seed);
-        cJSON *scenario = cJSON_Parse(composition.scenario);
-        free(composition.scenario);
-        char *text = json_print(scenario);
+        char *text = compose_scenario(support, seed);
         sim_hash_word(digest, sim_hash_of(text, strlen(text)));
         for (uint32_t i = 0; i < composition.n_parts; i++) {
             sim_hash_word(digest, composition.parts[i].index);
         }
         free(text);
-        cJSON_Delete(scenario);
     }
 }
 

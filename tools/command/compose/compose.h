@@ -56,8 +56,8 @@ struct compose_part {
     uint32_t index;  /* Its position in the scenario's "faults" or "nemeses". */
 };
 
+/* What a scenario consists of. */
 struct composition {
-    char *scenario; /* JSON that the caller frees. It names all parts. */
     struct compose_part parts[COMPOSE_MAX_PARTS]; /* The steps come first. */
     uint32_t n_parts;
     uint32_t sequence; /* Index in `parts` of the sequence's first fault. */
@@ -69,7 +69,11 @@ struct composition {
     uint32_t prelude, focus;      /* Their indexes in `parts`. */
 };
 
-/* Composes the scenario of `seed` for a node with this `support`. */
+/* Returns the scenario of `seed` for a node with this `support`, as JSON to be
+ * freed. Its description names all parts. */
+char *compose_scenario(uint64_t support, uint64_t seed);
+
+/* Returns the parts of that scenario. */
 struct composition composition_new(uint64_t support, uint64_t seed);
 
 /* Returns whether the part is in `struck`, the faults that a run executed. */

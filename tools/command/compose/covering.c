@@ -126,10 +126,10 @@ static bool is_lawful(uint64_t support, struct value a, struct value b)
     const struct compose_row *target = row_of(b);
     if (a.dimension == COMPOSE_EVENT) {
         const struct compose_event *event = row_of(a);
-        return event->row.json != NULL || !compose_is_about_event(target);
+        return event->row.data != NULL || !compose_is_about_event(target);
     }
     return a.dimension == COMPOSE_FAULT ? has_fault(support, a.index, target)
-                                        : !stays || target->json != NULL;
+                                        : !stays || target->data != NULL;
 }
 
 uint64_t covering_partners(uint64_t support, uint32_t number)

@@ -47,6 +47,9 @@ struct datum {
 #define SLOT(name, index) {DATUM_SLOT, name, .number = (index)}
 /* clang-format on */
 
+/* A setting that each run draws from these items. */
+#define ONE_OF(name, ...) OBJECT(name, LIST("one_of", __VA_ARGS__))
+
 /* Adds a copy of `data`, which may be NULL, to an object or a list. The names
  * are not copied, so they have to be constants. */
 void data_add(cJSON *parent, const struct datum *data);

@@ -2,14 +2,16 @@
 
 #include "sim/faults/asks.h"
 #include "tools/command/compose/compose.h"
+#include "tools/command/compose/data.h"
 
 #define TABLE(rows)                                                            \
     {                                                                          \
         rows, sizeof(rows) / sizeof *(rows), sizeof *(rows)                    \
     }
 
-#define QUOTED(text) #text
-#define DIGITS_OF(number) QUOTED(number)
+#define TARGET(name) SLOT(name, COMPOSE_SLOT_TARGET)
+#define LINKS SLOT(NULL, COMPOSE_SLOT_LINKS)
+#define STRENGTH(name) SLOT(name, COMPOSE_SLOT_STRENGTH)
 
 #define ANY 0
 #define STATE COMPOSE_STATE
@@ -23,68 +25,78 @@
 
 /* --- faults --------------------------------------------------------------- */
 
-#define FAULT(kind, span, name, needs, weight, json)                           \
+#define FAULT(kind, span, name, needs, weight, data)                           \
     {                                                                          \
-        {name, needs, weight, json}, COMPOSE_##kind, COMPOSE_##span            \
+        {name, needs, weight, data}, COMPOSE_##kind, COMPOSE_##span            \
     }
 
 static const struct compose_fault faults[] = {
-    FAULT(ISOLATION, MAY_LAST, "isolation", ANY, 5, "'isolate': $N"),
+    FAULT(ISOLATION, MAY_LAST, "isolation", ANY, 5, DATA(TARGET("isolate"))),
     FAULT(PARTITION, MAY_LAST, "partition of the leader with the clients", ANY,
-          1, "'partition': [['minority with leader', 'clients'], 'rest']"),
-    FAULT(PARTITION, MAY_LAST, "bridge by way", ANY, 0, "'bridge': $N"),
-    FAULT(CUT, MAY_LAST, "cut", ANY, 3, "'cut': {$L}"),
-    FAULT(DELAY, MAY_LAST, "delay", ANY, 2, "'link': {$L, 'delay': $T}"),
-    FAULT(DELAY, GROWS, "growing delay", ANY, 0, "'link': {$L, 'delay': $T}"),
+          1,
+          DATA(LIST("partition",
+                    LIST(NULL, TEXT(NULL, "minority with leader"),
+                         TEXT(NULL, "clients")),
+                    TEXT(NULL, "rest")))),
+    FAULT(PARTITION, MAY_LAST, "bridge by way", ANY, 0, DATA(TARGET("bridge"))),
+    FAULT(CUT, MAY_LAST, "cut", ANY, 3, DATA(OBJECT("cut", LINKS))),
+    FAULT(DELAY, MAY_LAST, "delay", ANY, 2,
+          DATA(OBJECT("link", LINKS, STRENGTH("delay")))),
+    FAULT(DELAY, GROWS, "growing delay", ANY, 0,
+          DATA(OBJECT("link", LINKS, STRENGTH("delay")))),
     FAULT(LOSS, MAY_LAST, "loss", ANY, 1,
-          "'link': {$L, 'drop': '40%', 'duplicate': '20%', 'delay': "
-          "'1ms..30ms'}"),
+          DATA(OBJECT("link", LINKS, TEXT("drop", "40%"),
+                      TEXT("duplicate", "20%"), TEXT("delay", "1ms..30ms")))),
     FAULT(LOSS, ENDS, "reordering", ANY, 1,
-          "'link': {$L, 'duplicate': '30%', 'delay': {'exponential': $T}}"),
-    FAULT(CLOG, ENDS, "clog", ANY, 3, "'clog': {$L}"),
-    FAULT(PAUSE, ENDS, "pause", ANY, 2, "'pause': $N"),
-    FAULT(CRASH, ENDS, "crash", ANY, 5, "'crash': $N"),
+          DATA(OBJECT("link", LINKS, TEXT("duplicate", "30%"),
+                      OBJECT("delay", STRENGTH("exponential"))))),
+    FAULT(CLOG, ENDS, "clog", ANY, 3, DATA(OBJECT("clog", LINKS))),
+    FAULT(PAUSE, ENDS, "pause", ANY, 2, DATA(TARGET("pause"))),
+    FAULT(CRASH, ENDS, "crash", ANY, 5, DATA(TARGET("crash"))),
     FAULT(CRASH, MAY_LAST, "crash of a follower", ANY, 0,
-          "'crash': 'a follower'"),
-    FAULT(OUTAGE, ENDS, "crash of all", ANY, 2, "'crash': 'all'"),
-    FAULT(OUTAGE, ENDS, "clean stop", ANY, 0, "'stop': $N"),
+          DATA(TEXT("crash", "a follower"))),
+    FAULT(OUTAGE, ENDS, "crash of all", ANY, 2, DATA(TEXT("crash", "all"))),
+    FAULT(OUTAGE, ENDS, "clean stop", ANY, 0, DATA(TARGET("stop"))),
     FAULT(DISK, MAY_LAST, "slow disk", ANY, 1,
-          "'disk': {'nodes': $N, 'fsync': $T}"),
+          DATA(OBJECT("disk", TARGET("nodes"), STRENGTH("fsync")))),
     FAULT(DISK, ENDS, "hanging disk", ANY, 0,
-          "'disk': {'nodes': $N, 'hangs': true}"),
+          DATA(OBJECT("disk", TARGET("nodes"), FLAG("hangs", true)))),
     FAULT(DISK, ENDS, "failing disk", ANY, 1,
-          "'disk': {'nodes': $N, 'fsync_errors': '50%'}"),
+          DATA(OBJECT("disk", TARGET("nodes"), TEXT("fsync_errors", "50%")))),
     FAULT(DISK, ENDS, "full disk", ANY, 0,
-          "'disk': {'nodes': $N, 'full': true}"),
+          DATA(OBJECT("disk", TARGET("nodes"), FLAG("full", true)))),
     FAULT(DISK, INSTANT, "corruption", SIM_FEATURE_CORRUPTION, 0,
-          "'corrupt': $N"),
-    FAULT(TIMER, INSTANT, "early timeout", STATE, 2, "'expire_timer': $N"),
+          DATA(TARGET("corrupt"))),
+    FAULT(TIMER, INSTANT, "early timeout", STATE, 2,
+          DATA(TARGET("expire_timer"))),
     FAULT(TIMER, INSTANT, "early timeout of a follower", STATE, 2,
-          "'expire_timer': 'a follower'"),
+          DATA(TEXT("expire_timer", "a follower"))),
     FAULT(TIMER, INSTANT, "early timeout of the previous leader",
-          STATE | ELECTIONS, 3, "'expire_timer': 'previous leader'"),
+          STATE | ELECTIONS, 3, DATA(TEXT("expire_timer", "previous leader"))),
     FAULT(TIMER, MAY_LAST, "fast clock", COMPOSE_DRIFT, 0,
-          "'clock': {'nodes': $N, 'rate': '200%'}"),
+          DATA(OBJECT("clock", TARGET("nodes"), TEXT("rate", "200%")))),
     FAULT(TIMER, MAY_LAST, "slow clock", COMPOSE_DRIFT, 0,
-          "'clock': {'nodes': $N, 'rate': '-80%'}"),
+          DATA(OBJECT("clock", TARGET("nodes"), TEXT("rate", "-80%")))),
     FAULT(TIMER, INSTANT, "step back in the time of day", COMPOSE_TIME_OF_DAY,
-          0, "'clock': {'nodes': $N, 'jump': '-2s'}"),
-    FAULT(SNAPSHOT, INSTANT, "snapshot", SNAPSHOTS, 1, "'compact': $N"),
+          0, DATA(OBJECT("clock", TARGET("nodes"), TEXT("jump", "-2s")))),
+    FAULT(SNAPSHOT, INSTANT, "snapshot", SNAPSHOTS, 1, DATA(TARGET("compact"))),
     FAULT(SNAPSHOT, INSTANT, "snapshot of all", SNAPSHOTS, 1,
-          "'compact': 'all'"),
+          DATA(TEXT("compact", "all"))),
     FAULT(TRANSFER, INSTANT, "transfer", SIM_FEATURE_TRANSFER, 4,
-          "'transfer': 'a follower'"),
+          DATA(TEXT("transfer", "a follower"))),
     FAULT(REMOVAL, INSTANT, "removal", MEMBERS, 1,
-          "'remove': $N, 'joint': false"),
+          DATA(TARGET("remove"), FLAG("joint", false))),
     FAULT(REMOVAL, INSTANT, "demotion", MEMBERS | STATE, 0,
-          "'demote': $N, 'joint': false"),
+          DATA(TARGET("demote"), FLAG("joint", false))),
     FAULT(REMOVAL, INSTANT, "joint replacement", JOINT, 1,
-          "'replace': {'node': $N, 'by': 'a stranger'}, 'joint': true"),
+          DATA(OBJECT("replace", TARGET("node"), TEXT("by", "a stranger")),
+               FLAG("joint", true))),
     FAULT(ADDITION, INSTANT, "addition", MEMBERS | STATE, 2,
-          "'add': 'a stranger', 'joint': false"),
+          DATA(TEXT("add", "a stranger"), FLAG("joint", false))),
     FAULT(ADDITION, INSTANT, "joint addition", JOINT, 0,
-          "'add': 'strangers', 'joint': true"),
-    FAULT(UPGRADE, ENDS, "upgrade", SIM_FEATURE_UPGRADE, 0, "'upgrade': $N"),
+          DATA(TEXT("add", "strangers"), FLAG("joint", true))),
+    FAULT(UPGRADE, ENDS, "upgrade", SIM_FEATURE_UPGRADE, 0,
+          DATA(TARGET("upgrade"))),
 };
 
 const struct compose_table compose_faults = TABLE(faults);
@@ -94,25 +106,31 @@ const struct compose_table compose_faults = TABLE(faults);
  * to elect another. */
 #define LATE_REPLIES                                                           \
     FAULT(DELAY, GROWS, "growing delay to the leader", ANY, 0,                 \
-          "'link': {'from': 'followers', 'to': 'leader', 'delay': $T}")
+          DATA(OBJECT("link", TEXT("from", "followers"), TEXT("to", "leader"), \
+                      STRENGTH("delay"))))
 
 /* Catching up, installing and truncating need a log that is behind the leader's
  * or has diverged from it, and the faults at those events need them often. */
 #define LAGGING_LOG                                                            \
     FAULT(CRASH, MAY_LAST, "crash of a follower", ANY, 0,                      \
-          "'crash': 'a follower'")
+          DATA(TEXT("crash", "a follower")))
 #define DIVERGED_LOG                                                           \
     FAULT(PARTITION, MAY_LAST, "partition of the leader with the clients",     \
           ANY, 0,                                                              \
-          "'partition': [['minority with leader', 'clients'], 'rest']")
+          DATA(LIST("partition",                                               \
+                    LIST(NULL, TEXT(NULL, "minority with leader"),             \
+                         TEXT(NULL, "clients")),                               \
+                    TEXT(NULL, "rest"))))
 #define LEADER_ALONE                                                           \
     FAULT(ISOLATION, MAY_LAST, "isolation of the leader", ANY, 0,              \
-          "'isolate': 'leader'")
+          DATA(TEXT("isolate", "leader")))
 #define SNAPSHOT_OF_ALL                                                        \
-    FAULT(SNAPSHOT, INSTANT, "snapshot of all", ANY, 0, "'compact': 'all'")
+    FAULT(SNAPSHOT, INSTANT, "snapshot of all", ANY, 0,                        \
+          DATA(TEXT("compact", "all")))
 
 #define TRANSFER_TO_ANY                                                        \
-    FAULT(TRANSFER, INSTANT, "transfer", ANY, 0, "'transfer': 'a follower'")
+    FAULT(TRANSFER, INSTANT, "transfer", ANY, 0,                               \
+          DATA(TEXT("transfer", "a follower")))
 
 #define LAGS COMPOSE_LAGS
 #define DIVERGES COMPOSE_DIVERGES
@@ -124,12 +142,13 @@ static const struct compose_prelude preludes[] = {
      .faults = {{0, 1700, LATE_REPLIES},
                 {1000, 1450,
                  FAULT(CUT, MAY_LAST, "cut from the leader", ANY, 0,
-                       "'cut': {'from': 'leader', 'to': 'rest'}")}}},
+                       DATA(OBJECT("cut", TEXT("from", "leader"),
+                                   TEXT("to", "rest"))))}}},
     {{.needs = READS | COMPOSE_READS, .weight = 1},
      .faults = {{0, 1700, LATE_REPLIES},
                 {1000, 1450,
                  FAULT(PAUSE, ENDS, "pause of the leader", ANY, 0,
-                       "'pause': 'leader'")}}},
+                       DATA(TEXT("pause", "leader")))}}},
     {{.needs = READS | COMPOSE_READS | SIM_FEATURE_TRANSFER, .weight = 1},
      .faults = {{0, 1700, LATE_REPLIES}, {1000, 1450, TRANSFER_TO_ANY}}},
     /* A transfer replaces a leader whose lease has not run out. */
@@ -155,48 +174,56 @@ static const struct compose_prelude preludes[] = {
 const struct compose_table compose_preludes = TABLE(preludes);
 
 static const struct compose_row targets[] = {
-    {"of the leader", ANY, 3, "'leader'"},
-    {"of a follower", ANY, 2, "'a follower'"},
+    {"of the leader", ANY, 3, DATA(TEXT(NULL, "leader"))},
+    {"of a follower", ANY, 2, DATA(TEXT(NULL, "a follower"))},
 };
 
 const struct compose_table compose_targets = TABLE(targets);
 
 static const struct compose_row event_targets[] = {
-    {"of that node", ANY, 8, "'it'"},
-    {"of the leader", ANY, 1, "'leader'"},
-    {"of the leader", READS, 6, "'leader'"},
-    {"of the leader", HANDOVERS, 60, "'leader'"},
-    {"of the previous leader", ELECTIONS, 1, "'previous leader'"},
+    {"of that node", ANY, 8, DATA(TEXT(NULL, "it"))},
+    {"of the leader", ANY, 1, DATA(TEXT(NULL, "leader"))},
+    {"of the leader", READS, 6, DATA(TEXT(NULL, "leader"))},
+    {"of the leader", HANDOVERS, 60, DATA(TEXT(NULL, "leader"))},
+    {"of the previous leader", ELECTIONS, 1,
+     DATA(TEXT(NULL, "previous leader"))},
 };
 
 const struct compose_table compose_event_targets = TABLE(event_targets);
 
 static const struct compose_row focus_targets[] = {
-    {"of that node", ANY, 2, "'it'"},
-    {"of the leader", ANY, 2, "'leader'"},
-    {"of a follower", ANY, 1, "'a follower'"},
+    {"of that node", ANY, 2, DATA(TEXT(NULL, "it"))},
+    {"of the leader", ANY, 2, DATA(TEXT(NULL, "leader"))},
+    {"of a follower", ANY, 1, DATA(TEXT(NULL, "a follower"))},
     {"", ANY, 1, NULL},
 };
 
 const struct compose_table compose_focus_targets = TABLE(focus_targets);
 
 static const struct compose_row links[] = {
-    {"to the leader", ANY, 2, "'from': 'followers', 'to': 'leader'"},
-    {"from the leader", ANY, 2, "'from': 'leader', 'to': 'followers'"},
+    {"to the leader", ANY, 2,
+     DATA(TEXT("from", "followers"), TEXT("to", "leader"))},
+    {"from the leader", ANY, 2,
+     DATA(TEXT("from", "leader"), TEXT("to", "followers"))},
     {"around the leader", ANY, 1,
-     "'from': 'leader', 'to': 'followers', 'both_ways': true"},
-    {"to a follower", ANY, 1, "'from': 'leader', 'to': 'a follower'"},
-    {"from a follower", ANY, 1, "'from': 'a follower', 'to': 'rest'"},
+     DATA(TEXT("from", "leader"), TEXT("to", "followers"),
+          FLAG("both_ways", true))},
+    {"to a follower", ANY, 1,
+     DATA(TEXT("from", "leader"), TEXT("to", "a follower"))},
+    {"from a follower", ANY, 1,
+     DATA(TEXT("from", "a follower"), TEXT("to", "rest"))},
     {"between the leader and a follower", ANY, 1,
-     "'from': 'leader', 'to': 'a follower', 'both_ways': true"},
+     DATA(TEXT("from", "leader"), TEXT("to", "a follower"),
+          FLAG("both_ways", true))},
 };
 
 const struct compose_table compose_links = TABLE(links);
 
 static const struct compose_row event_links[] = {
-    {"from", ANY, 1, "'from': $N, 'to': 'rest'"},
-    {"to", ANY, 1, "'from': 'rest', 'to': $N"},
-    {"around", ANY, 1, "'from': $N, 'to': 'rest', 'both_ways': true"},
+    {"from", ANY, 1, DATA(TARGET("from"), TEXT("to", "rest"))},
+    {"to", ANY, 1, DATA(TEXT("from", "rest"), TARGET("to"))},
+    {"around", ANY, 1,
+     DATA(TARGET("from"), TEXT("to", "rest"), FLAG("both_ways", true))},
 };
 
 const struct compose_table compose_event_links = TABLE(event_links);
@@ -205,76 +232,116 @@ const uint32_t compose_delays_ms[COMPOSE_N_DELAYS] = {40, 120, 200, 400, 700};
 
 /* --- events --------------------------------------------------------------- */
 
-#define LEADER_RESTARTS "'crash': 'leader', 'for': '1ms..200ms'"
-#define COMMAND "'propose': {'to': 'leader', 'key': 'k0'}"
-#define CONFIGURED "{'configured': 'any'}"
-#define VOTED "{'writing': 'any', 'what': 'vote'}"
+#define LEADER_RESTARTS DATA(TEXT("crash", "leader"), TEXT("for", "1ms..200ms"))
+#define COMMAND DATA(OBJECT("propose", TEXT("to", "leader"), TEXT("key", "k0")))
+#define CONFIGURED DATA(OBJECT("when", TEXT("configured", "any")))
+#define VOTED DATA(OBJECT("when", TEXT("writing", "any"), TEXT("what", "vote")))
+
+enum {
+    AT_ANY_TIME,
+    AT_ELECTIONS,
+    AT_VOTES,
+    AT_WRITES,
+    AT_COMMITS,
+    AT_RESTARTS,
+    AT_SNAPSHOTS,
+    AT_INSTALLS,
+    AT_BACKLOGS,
+    AT_TRUNCATIONS,
+    AT_TRANSFERS,
+    AT_ADDITIONS,
+    AT_REMOVALS,
+};
 
 /* An event that is rare has high odds. */
 static const struct compose_event events[] = {
-    {.row = {"at any time", ANY, 1, NULL}},
-    {{"at elections", ANY, 1, "{'leader_elected': 'any'}"},
-     "'0ms..200ms'",
-     95,
-     .cause = LEADER_RESTARTS},
-    {{"at votes", ANY, 1, VOTED}, "'0ms..2ms'", 20, .cause = LEADER_RESTARTS},
-    {{"at writes", ANY, 1, "{'writing': 'any'}"},
-     "'0ms..3ms'",
-     2,
-     .cause = COMMAND},
-    {{"at commits", ANY, 1, "{'committed': 1}"}, "'0s'", 3, .cause = COMMAND},
-    {{"at restarts", ANY, 1, "{'restarted': 'any'}"},
-     "'0ms..80ms'",
-     30,
-     .cause = LEADER_RESTARTS},
-    {{"at snapshots", STATE | SNAPSHOTS, 1,
-      "{'writing': 'any', 'what': 'snapshot'}"},
-     "'0ms..4ms'",
-     20,
-     .cause = "'compact': 'all'"},
-    {{"at installs", STATE | SNAPSHOTS, 1, "{'restored': 'any'}"},
-     "{'exponential': '2ms'}",
-     80,
-     .logs = COMPACTS},
-    {{"at backlogs", STATE, 1, "{'committed': 1, 'backlog': 4}"},
-     "'0ms..15ms'",
-     60,
-     .logs = LAGS},
-    {{"at truncations", STATE, 1, "{'writing': 'any', 'what': 'truncation'}"},
-     "{'exponential': '10ms'}",
-     70,
-     .logs = DIVERGES},
-    {{"at transfers", STATE | SIM_FEATURE_TRANSFER, 1, VOTED},
-     "'0s'",
-     50,
-     .cause = "'transfer': 'a follower'"},
-    {{"at additions", MEMBERS | STATE, 1, CONFIGURED},
-     "'0ms..5ms'",
-     30,
-     .cause = "'add': 'a stranger', 'joint': false",
-     /* A new server is often added before it can be reached. */
-     .before = "'isolate': 'strangers', 'for': '50ms'"},
-    {{"at removals", MEMBERS | STATE, 1, CONFIGURED},
-     "'0ms..5ms'",
-     30,
-     .cause = "'remove': 'a node', 'joint': false"},
+    [AT_ANY_TIME] = {.row = {"at any time", ANY, 1, NULL}},
+    [AT_ELECTIONS] = {{"at elections", ANY, 1,
+                       DATA(OBJECT("when", TEXT("leader_elected", "any")))},
+                      DATA(TEXT("after", "0ms..200ms")),
+                      95,
+                      .cause = LEADER_RESTARTS},
+    [AT_VOTES] = {{"at votes", ANY, 1, VOTED},
+                  DATA(TEXT("after", "0ms..2ms")),
+                  20,
+                  .cause = LEADER_RESTARTS},
+    [AT_WRITES] = {{"at writes", ANY, 1,
+                    DATA(OBJECT("when", TEXT("writing", "any")))},
+                   DATA(TEXT("after", "0ms..3ms")),
+                   2,
+                   .cause = COMMAND},
+    [AT_COMMITS] = {{"at commits", ANY, 1,
+                     DATA(OBJECT("when", NUMBER("committed", 1)))},
+                    DATA(TEXT("after", "0s")),
+                    3,
+                    .cause = COMMAND},
+    [AT_RESTARTS] = {{"at restarts", ANY, 1,
+                      DATA(OBJECT("when", TEXT("restarted", "any")))},
+                     DATA(TEXT("after", "0ms..80ms")),
+                     30,
+                     .cause = LEADER_RESTARTS},
+    [AT_SNAPSHOTS] = {{"at snapshots", STATE | SNAPSHOTS, 1,
+                       DATA(OBJECT("when", TEXT("writing", "any"),
+                                   TEXT("what", "snapshot")))},
+                      DATA(TEXT("after", "0ms..4ms")),
+                      20,
+                      .cause = DATA(TEXT("compact", "all"))},
+    [AT_INSTALLS] = {{"at installs", STATE | SNAPSHOTS, 1,
+                      DATA(OBJECT("when", TEXT("restored", "any")))},
+                     DATA(OBJECT("after", TEXT("exponential", "2ms"))),
+                     80,
+                     .logs = COMPACTS},
+    [AT_BACKLOGS] = {{"at backlogs", STATE, 1,
+                      DATA(OBJECT("when", NUMBER("committed", 1),
+                                  NUMBER("backlog", 4)))},
+                     DATA(TEXT("after", "0ms..15ms")),
+                     60,
+                     .logs = LAGS},
+    [AT_TRUNCATIONS] = {{"at truncations", STATE, 1,
+                         DATA(OBJECT("when", TEXT("writing", "any"),
+                                     TEXT("what", "truncation")))},
+                        DATA(OBJECT("after", TEXT("exponential", "10ms"))),
+                        70,
+                        .logs = DIVERGES},
+    [AT_TRANSFERS] = {{"at transfers", STATE | SIM_FEATURE_TRANSFER, 1, VOTED},
+                      DATA(TEXT("after", "0s")),
+                      50,
+                      .cause = DATA(TEXT("transfer", "a follower"))},
+    [AT_ADDITIONS] =
+        {{"at additions", MEMBERS | STATE, 1, CONFIGURED},
+         DATA(TEXT("after", "0ms..5ms")),
+         30,
+         .cause = DATA(TEXT("add", "a stranger"), FLAG("joint", false)),
+         /* A new server is often added before it can be reached. */
+         .before = DATA(TEXT("isolate", "strangers"), TEXT("for", "50ms"))},
+    [AT_REMOVALS] = {{"at removals", MEMBERS | STATE, 1, CONFIGURED},
+                     DATA(TEXT("after", "0ms..5ms")),
+                     30,
+                     .cause =
+                         DATA(TEXT("remove", "a node"), FLAG("joint", false))},
 };
 
 const struct compose_table compose_events = TABLE(events);
 
+const struct compose_event *const compose_elections = &events[AT_ELECTIONS];
+
 static const struct compose_background backgrounds[] = {
-    {{"at elections", ELECTIONS, 75, NULL}, COMPOSE_ISOLATION},
-    {{"at elections", ELECTIONS | STATE, 40, NULL}, COMPOSE_TIMER},
-    {{"at votes", ELECTIONS | STATE, 70, NULL}, COMPOSE_ISOLATION},
-    {{"at votes", READS | STATE, 50, NULL}, COMPOSE_ISOLATION},
-    {{"at votes", ELECTIONS, 30, NULL}, COMPOSE_CRASH},
-    {{"at transfers", HANDOVERS, 100, NULL}, COMPOSE_ISOLATION},
-    {{"at writes", WRITES, 25, NULL}, COMPOSE_CRASH},
-    {{"at snapshots", WRITES | STATE | SNAPSHOTS, 30, NULL}, COMPOSE_CRASH},
-    {{"at installs", WRITES | STATE | SNAPSHOTS, 60, NULL}, COMPOSE_CRASH},
-    {{"at installs", STATE | SNAPSHOTS, 40, NULL}, COMPOSE_TIMER},
-    {{"at backlogs", WRITES | STATE, 100, NULL}, COMPOSE_CRASH},
-    {{"at truncations", STATE, 50, NULL}, COMPOSE_CRASH},
+    {{NULL, ELECTIONS, 75, NULL}, &events[AT_ELECTIONS], COMPOSE_ISOLATION},
+    {{NULL, ELECTIONS | STATE, 40, NULL}, &events[AT_ELECTIONS], COMPOSE_TIMER},
+    {{NULL, ELECTIONS | STATE, 70, NULL}, &events[AT_VOTES], COMPOSE_ISOLATION},
+    {{NULL, READS | STATE, 50, NULL}, &events[AT_VOTES], COMPOSE_ISOLATION},
+    {{NULL, ELECTIONS, 30, NULL}, &events[AT_VOTES], COMPOSE_CRASH},
+    {{NULL, HANDOVERS, 100, NULL}, &events[AT_TRANSFERS], COMPOSE_ISOLATION},
+    {{NULL, WRITES, 25, NULL}, &events[AT_WRITES], COMPOSE_CRASH},
+    {{NULL, WRITES | STATE | SNAPSHOTS, 30, NULL},
+     &events[AT_SNAPSHOTS],
+     COMPOSE_CRASH},
+    {{NULL, WRITES | STATE | SNAPSHOTS, 60, NULL},
+     &events[AT_INSTALLS],
+     COMPOSE_CRASH},
+    {{NULL, STATE | SNAPSHOTS, 40, NULL}, &events[AT_INSTALLS], COMPOSE_TIMER},
+    {{NULL, WRITES | STATE, 100, NULL}, &events[AT_BACKLOGS], COMPOSE_CRASH},
+    {{NULL, STATE, 50, NULL}, &events[AT_TRUNCATIONS], COMPOSE_CRASH},
 };
 
 const struct compose_table compose_backgrounds = TABLE(backgrounds);
@@ -284,52 +351,59 @@ const struct compose_table compose_backgrounds = TABLE(backgrounds);
 /* Clients that give up leave a long tail in the log of a deposed leader. Large
  * values fill pages and batches, unless a snapshot replaces them first. */
 static const struct compose_workload workloads[] = {
-    {{"Light load", ANY, 1, "'clients': 2, 'rate': '25/s', 'keys': 2"},
+    {{"Light load", ANY, 1,
+      DATA(NUMBER("clients", 2), TEXT("rate", "25/s"), NUMBER("keys", 2))},
      ELECTIONS,
-     "0, 3, 7",
+     DATA(NUMBER(NULL, 0), NUMBER(NULL, 3), NUMBER(NULL, 7)),
      false},
     {{"Few commands", STATE, 3,
-      "'clients': 2, 'rate': '12/s', 'keys': 2, 'once': '50%'"},
+      DATA(NUMBER("clients", 2), TEXT("rate", "12/s"), NUMBER("keys", 2),
+           TEXT("once", "50%"))},
      ELECTIONS,
-     "0, 0, 3",
+     DATA(NUMBER(NULL, 0), NUMBER(NULL, 0), NUMBER(NULL, 3)),
      false},
     {{"Many reads of one key", COMPOSE_READS, 3,
-      "'clients': 8, 'rate': '100/s', 'keys': 1, 'appends': '0%', 'deletes': "
-      "'0%', 'operations': {'set': 3, 'read': 7}"},
+      DATA(NUMBER("clients", 8), TEXT("rate", "100/s"), NUMBER("keys", 1),
+           TEXT("appends", "0%"), TEXT("deletes", "0%"),
+           OBJECT("operations", NUMBER("set", 3), NUMBER("read", 7)))},
      READS,
-     "0, 0, 20",
+     DATA(NUMBER(NULL, 0), NUMBER(NULL, 0), NUMBER(NULL, 20)),
      false},
     {{"Keys that are written once", ANY, 2,
-      "'clients': 4, 'rate': '35/s', 'keys': 1, 'once': '100%', 'appends': "
-      "'0%', 'give_up': '100ms', 'operations': {'set': 1}"},
+      DATA(NUMBER("clients", 4), TEXT("rate", "35/s"), NUMBER("keys", 1),
+           TEXT("once", "100%"), TEXT("appends", "0%"),
+           TEXT("give_up", "100ms"), OBJECT("operations", NUMBER("set", 1)))},
      WRITES,
-     "0, 3, 7, 20",
+     DATA(NUMBER(NULL, 0), NUMBER(NULL, 3), NUMBER(NULL, 7), NUMBER(NULL, 20)),
      false},
     {{"Appends", ANY, 1,
-      "'clients': 4, 'rate': '35/s', 'keys': 1, 'once': '100%', 'appends': "
-      "'50%', 'operations': {'set': 4, 'read': 1}"},
+      DATA(NUMBER("clients", 4), TEXT("rate", "35/s"), NUMBER("keys", 1),
+           TEXT("once", "100%"), TEXT("appends", "50%"),
+           OBJECT("operations", NUMBER("set", 4), NUMBER("read", 1)))},
      WRITES,
-     "0, 3, 7, 20",
+     DATA(NUMBER(NULL, 0), NUMBER(NULL, 3), NUMBER(NULL, 7), NUMBER(NULL, 20)),
      false},
     {{"Values of 4 KB", COMPOSE_LARGE, 2,
-      "'clients': 4, 'rate': '22/s', 'keys': 1, 'once': '100%', 'deletes': "
-      "'0%', 'give_up': '100ms', 'operations': {'set': 1}, "
-      "'value_bytes': " DIGITS_OF(COMPOSE_LARGE_BYTES)},
+      DATA(NUMBER("clients", 4), TEXT("rate", "22/s"), NUMBER("keys", 1),
+           TEXT("once", "100%"), TEXT("deletes", "0%"),
+           TEXT("give_up", "100ms"), OBJECT("operations", NUMBER("set", 1)),
+           NUMBER("value_bytes", COMPOSE_LARGE_BYTES))},
      WRITES,
-     "0, 0, 0, 20",
+     DATA(NUMBER(NULL, 0), NUMBER(NULL, 0), NUMBER(NULL, 0), NUMBER(NULL, 20)),
      false},
     {{"Values of 40 KiB", COMPOSE_HUGE, 0,
-      "'clients': 2, 'rate': '8/s', 'keys': 8, 'once': '100%', 'deletes': "
-      "'0%', 'give_up': '100ms', 'operations': {'set': 1}, "
-      "'value_bytes': " DIGITS_OF(COMPOSE_HUGE_BYTES)},
+      DATA(NUMBER("clients", 2), TEXT("rate", "8/s"), NUMBER("keys", 8),
+           TEXT("once", "100%"), TEXT("deletes", "0%"),
+           TEXT("give_up", "100ms"), OBJECT("operations", NUMBER("set", 1)),
+           NUMBER("value_bytes", COMPOSE_HUGE_BYTES))},
      WRITES,
-     "0, 0, 7",
+     DATA(NUMBER(NULL, 0), NUMBER(NULL, 0), NUMBER(NULL, 7)),
      false},
     {{"No commands after the prelude", STATE, 2,
-      "'clients': 2, 'rate': '25/s', 'keys': 2, 'give_up': '100ms', "
-      "'operations': {'set': 1}"},
+      DATA(NUMBER("clients", 2), TEXT("rate", "25/s"), NUMBER("keys", 2),
+           TEXT("give_up", "100ms"), OBJECT("operations", NUMBER("set", 1)))},
      WRITES,
-     "0",
+     DATA(NUMBER(NULL, 0)),
      .is_idle = true},
 };
 
@@ -344,35 +418,45 @@ static const struct compose_size sizes[] = {
 
 const struct compose_table compose_sizes = TABLE(sizes);
 
-const char compose_settings[] =
-    "'pre_vote': {'one_of': [true, true, false]}, "
-    "'check_quorum': {'one_of': [true, false]}, "
-    "'max_entries_per_message': {'one_of': [1, 2, 64, 64]}}, "
-    "'network': {'duplicate': {'one_of': ['0%', '0%', '10%']}}, "
-    "'host': {'preempts': {'one_of': [true, false]}}, "
-    "'disk': {'unfinished_writes': "
-    "{'one_of': ['random', 'lost', 'torn', 'any order']}";
+const struct datum *const compose_raft_settings = DATA(
+    ONE_OF("pre_vote", FLAG(NULL, true), FLAG(NULL, true), FLAG(NULL, false)),
+    ONE_OF("check_quorum", FLAG(NULL, true), FLAG(NULL, false)),
+    ONE_OF("max_entries_per_message", NUMBER(NULL, 1), NUMBER(NULL, 2),
+           NUMBER(NULL, 64), NUMBER(NULL, 64)));
+
+const struct datum *const compose_settings = DATA(
+    OBJECT("network", ONE_OF("duplicate", TEXT(NULL, "0%"), TEXT(NULL, "0%"),
+                             TEXT(NULL, "10%"))),
+    OBJECT("host", ONE_OF("preempts", FLAG(NULL, true), FLAG(NULL, false))),
+    OBJECT("disk",
+           ONE_OF("unfinished_writes", TEXT(NULL, "random"), TEXT(NULL, "lost"),
+                  TEXT(NULL, "torn"), TEXT(NULL, "any order"))));
 
 /* A Raft without a no-op needs the write to commit older entries. */
-const char compose_probes[] =
-    "{'when': {'leader_elected': 'any'}, 'odds': '70%', 'after': '0ms..5ms', "
-    "'propose': {'to': 'it', 'key': 'k0'}}, "
-    "{'when': {'leader_elected': 'any'}, 'after': '10ms..40ms', "
-    "'read': {'to': 'previous leader', 'key': 'k0'}}";
+const struct datum *const compose_probes = DATA(
+    OBJECT(NULL, OBJECT("when", TEXT("leader_elected", "any")),
+           TEXT("odds", "70%"), TEXT("after", "0ms..5ms"),
+           OBJECT("propose", TEXT("to", "it"), TEXT("key", "k0"))),
+    OBJECT(NULL, OBJECT("when", TEXT("leader_elected", "any")),
+           TEXT("after", "10ms..40ms"),
+           OBJECT("read", TEXT("to", "previous leader"), TEXT("key", "k0"))));
 
 const struct compose_fault compose_step_back =
     FAULT(TIMER, INSTANT, "step back in the time of day of the previous leader",
           COMPOSE_TIME_OF_DAY | READS, 0,
-          "'clock': {'nodes': 'previous leader', 'jump': '-2s'}");
+          DATA(OBJECT("clock", TEXT("nodes", "previous leader"),
+                      TEXT("jump", "-2s"))));
 
 /* --- endings -------------------------------------------------------------- */
 
 static const struct compose_ending endings[] = {
     {.row = {"all heals", ANY, 3, NULL}},
-    {{"the power fails", ANY, 2, "'crash': 'all', 'for': '1ms..100ms'"},
+    {{"the power fails", ANY, 2,
+      DATA(TEXT("crash", "all"), TEXT("for", "1ms..100ms"))},
      .loses_unsynced = true},
     {{"the power fails after the recovery", WRITES, 3,
-      "'when': {'progress': 'any'}, 'crash': 'all', 'for': '1ms'"},
+      DATA(OBJECT("when", TEXT("progress", "any")), TEXT("crash", "all"),
+           TEXT("for", "1ms"))},
      .loses_unsynced = true,
      .has_trigger = true},
 };
@@ -381,14 +465,18 @@ const struct compose_table compose_endings = TABLE(endings);
 
 /* The first leader lacks the entry "new" when it returns, so the third node
  * leads last. No node restarts, because that would mend its memory. */
-const char *const compose_rotation[] = {
-    "'when': {'progress': 'any'}, 'read': {'to': 'it', 'all_keys': true}",
-    "'after': '80ms', 'partition': [['leader'], ['rest', 'clients']]",
-    "'after': '0s', 'expire_timer': 'a follower'",
-    ("'when': {'leader_elected': 'any'}, 'after': '20ms', 'propose': {'to': "
-     "'it', 'key': 'new'}"),
-    "'after': '0s', 'read': {'to': 'leader', 'all_keys': true}",
-    "'after': '80ms', 'heal': 'network'",
-    "'after': '0s', 'crash': 'leader'",
+const struct datum *const compose_rotation[] = {
+    DATA(OBJECT("when", TEXT("progress", "any")),
+         OBJECT("read", TEXT("to", "it"), FLAG("all_keys", true))),
+    DATA(TEXT("after", "80ms"),
+         LIST("partition", LIST(NULL, TEXT(NULL, "leader")),
+              LIST(NULL, TEXT(NULL, "rest"), TEXT(NULL, "clients")))),
+    DATA(TEXT("after", "0s"), TEXT("expire_timer", "a follower")),
+    DATA(OBJECT("when", TEXT("leader_elected", "any")), TEXT("after", "20ms"),
+         OBJECT("propose", TEXT("to", "it"), TEXT("key", "new"))),
+    DATA(TEXT("after", "0s"),
+         OBJECT("read", TEXT("to", "leader"), FLAG("all_keys", true))),
+    DATA(TEXT("after", "80ms"), TEXT("heal", "network")),
+    DATA(TEXT("after", "0s"), TEXT("crash", "leader")),
     NULL,
 };

@@ -1,10 +1,9 @@
 /* The tables from which compose.h draws a random scenario.
  *
- * A row's `json` is a part of a scenario, with ' in place of ". Its times suit
- * the default election timeout of 150 to 300 ms. In an action, $N stands for
- * target nodes, $L for the two ends of links, and $T for a delay. The sequence
- * is the scenario's three main faults, and the ending is what follows them. The
- * focus is the fault at an event that covering.h chooses. */
+ * A row's `data` is a part of a scenario. Its times suit the default election
+ * timeout of 150 to 300 ms. The sequence is the scenario's three main faults,
+ * and the ending is what follows them. The focus is the fault at an event that
+ * covering.h chooses. */
 #ifndef TOOLS_COMPOSE_TABLES_H
 #define TOOLS_COMPOSE_TABLES_H
 
@@ -12,6 +11,16 @@
 #include <stddef.h>
 #include <stdint.h>
 #include <string.h>
+
+#include "tools/command/compose/data.h"
+
+/* What the action of a fault leaves open, to be drawn. */
+enum compose_slot {
+    COMPOSE_SLOT_TARGET,   /* The nodes that it hits. */
+    COMPOSE_SLOT_LINKS,    /* The two ends of the links that it hits. */
+    COMPOSE_SLOT_STRENGTH, /* A delay. */
+    COMPOSE_SLOTS
+};
 
 /* Each workload has one of three aims, which a row can list in `needs`. What is
  * drawn keeps to it, because faults that test elections would starve clients.
@@ -26,10 +35,10 @@
 
 /* Every row begins with this. */
 struct compose_row {
-    const char *name; /* Its text in the scenario's description. */
-    uint64_t needs;   /* Mask of required Raft features, and aims. */
-    uint32_t weight;  /* Its relative chance of being drawn. */
-    const char *json; /* Such as "'crash': $N" in the row of a fault. */
+    const char *name;         /* Its text in the scenario's description. */
+    uint64_t needs;           /* Mask of required Raft features, and aims. */
+    uint32_t weight;          /* Its relative chance of being drawn. */
+    const struct datum *data; /* Such as the action of a fault. */
 };
 
 /* The kinds of fault come equally often, and so do the rows of one kind. */
@@ -37,7 +46,7 @@ enum compose_kind {
     COMPOSE_ISOLATION, /* The target nodes are cut off. */
     COMPOSE_PARTITION, /* The cluster is split into groups. */
     COMPOSE_CUT,       /* Links lose all messages. */
-    COMPOSE_DELAY,     /* Links deliver each message later by $T. */
+    COMPOSE_DELAY,     /* Links deliver each message later. */
     COMPOSE_LOSS,      /* Messages are lost, doubled or reordered. */
     COMPOSE_CLOG,      /* Links hold messages until the fault ends. */
     COMPOSE_PAUSE,     /* Nodes are frozen, and keep their memory. */
@@ -71,7 +80,7 @@ enum compose_span {
     COMPOSE_INSTANT,  /* It has no duration, and so no "for" in JSON. */
     COMPOSE_ENDS,     /* It ends by itself, perhaps while later faults act. */
     COMPOSE_MAY_LAST, /* It may also last until the run's ending. */
-    COMPOSE_GROWS,    /* It lasts until the ending, and its $T rises. */
+    COMPOSE_GROWS,    /* It lasts until the ending, and its delay rises. */
 };
 
 /* A fault. Its `row.weight` counts only when a compose_event draws it. */
@@ -89,28 +98,29 @@ struct compose_timed_fault {
 
 /* Some faults before the sequence, which leave it a state to act on. */
 struct compose_prelude {
-    struct compose_row row; /* Without a name or a `json`. */
+    struct compose_row row; /* Without a name or `data`. */
     uint64_t aim;           /* COMPOSE_FOR_..., or 0. */
     uint32_t logs;          /* COMPOSE_LAGS and its like. */
     /* The sequence starts at the first one's end. Unused ones have no name. */
     struct compose_timed_fault faults[3];
 };
 
-/* An event, such as an election, at which a fault strikes. The `json` is the
+/* An event, such as an election, at which a fault strikes. The `data` is the
  * "when" of a nemesis, or NULL for a time that is drawn. */
 struct compose_event {
     struct compose_row row;
-    const char *after;  /* The fault's delay, as JSON. */
-    uint32_t odds;      /* The percentage of events at which a fault repeats. */
-    const char *cause;  /* An action that leads to the event, or NULL. */
-    const char *before; /* An action that comes just before that, or NULL. */
-    uint32_t logs;      /* What the prelude has to do for it: COMPOSE_LAGS... */
+    const struct datum *after; /* The fault's delay. */
+    uint32_t odds; /* The percentage of events at which a fault repeats. */
+    const struct datum *cause;  /* An action that leads to it, or NULL. */
+    const struct datum *before; /* An action just before that, or NULL. */
+    uint32_t logs; /* What the prelude has to do for it: COMPOSE_LAGS... */
 };
 
 /* A further fault that repeats at an event. The weight is the percentage of
- * runs with it, and the name is that of its compose_event. */
+ * runs with it. */
 struct compose_background {
-    struct compose_row row;
+    struct compose_row row; /* Without a name or `data`. */
+    const struct compose_event *event;
     enum compose_kind usual_kind; /* The kind of most faults that it starts. */
 };
 
@@ -118,22 +128,22 @@ struct compose_background {
 struct compose_workload {
     struct compose_row row;
     uint64_t aim; /* COMPOSE_FOR_... */
-    /* Log entries between snapshots, as a list to draw from: "0, 3, 7". */
-    const char *snapshots_every;
+    /* Log entries between snapshots, as items to draw from. */
+    const struct datum *snapshots_every;
     bool is_idle; /* Whether the clients stop before the prelude ends. */
 };
 
-/* How a run ends if no fault stays. The `json` is an action after the sequence,
+/* How a run ends if no fault stays. The `data` is an action after the sequence,
  * or NULL. */
 struct compose_ending {
     struct compose_row row;
     bool loses_unsynced; /* Whether each crash of the run is a power failure. */
-    bool has_trigger;    /* Whether `json` waits for an event ("when"). */
+    bool has_trigger;    /* Whether `data` waits for an event ("when"). */
 };
 
 /* A size of cluster. */
 struct compose_size {
-    struct compose_row row; /* Without a name or a `json`. */
+    struct compose_row row; /* Without a name or `data`. */
     uint32_t nodes;         /* The number of nodes. */
 };
 
@@ -147,13 +157,14 @@ extern const struct compose_table compose_faults, compose_preludes,
     compose_events, compose_backgrounds, compose_workloads, compose_sizes,
     compose_endings;
 
-/* Tables of struct compose_row, for $N and $L. The "event" tables can refer to
- * "it", the node to which the event happened. Their links depend on $N. */
+/* Tables of struct compose_row, for targets and links. The "event" tables can
+ * refer to "it", the node to which the event happened. Their links depend on
+ * the target. */
 extern const struct compose_table compose_targets, compose_event_targets,
     compose_links, compose_event_links;
 
-/* The targets of the focus. The one without `json` is for faults that have no
- * $N or $L, such as a crash of all nodes. */
+/* The targets of the focus. The one without `data` is for faults that have no
+ * target or links, such as a crash of all nodes. */
 extern const struct compose_table compose_focus_targets;
 
 static inline const void *compose_row_at(const struct compose_table *table,
@@ -171,40 +182,44 @@ static inline bool compose_is_supported(const struct compose_row *row,
 /* Returns whether a target is the node to which the event has happened. */
 static inline bool compose_is_about_event(const struct compose_row *target)
 {
-    return target->json != NULL && strcmp(target->json, "'it'") == 0;
+    return target->data != NULL && strcmp(target->data->text, "it") == 0;
 }
 
 /* Returns whether the fault can hit a row of compose_focus_targets. */
 static inline bool compose_fits_target(const struct compose_fault *fault,
                                        const struct compose_row *target)
 {
-    bool has_target = strstr(fault->row.json, "$N") != NULL ||
-                      strstr(fault->row.json, "$L") != NULL;
-    return has_target == (target->json != NULL);
+    bool has_target = data_has_slot(fault->row.data, COMPOSE_SLOT_TARGET) ||
+                      data_has_slot(fault->row.data, COMPOSE_SLOT_LINKS);
+    return has_target == (target->data != NULL);
 }
 
 /* The sizes of the values in the workloads of large and of huge values. */
 #define COMPOSE_LARGE_BYTES 4000
 #define COMPOSE_HUGE_BYTES 40960
 
-/* The values of $T: below, near and above the election timeout. */
+/* The strengths of faults: below, near and above the election timeout. */
 #define COMPOSE_N_DELAYS 5u
 extern const uint32_t compose_delays_ms[COMPOSE_N_DELAYS];
 
-/* JSON members that make the settings random. It begins within the object
- * "raft", and ends within the object "disk". */
-extern const char compose_settings[];
+/* Members that make the settings random: those of the object "raft", and those
+ * of the scenario itself. */
+extern const struct datum *const compose_raft_settings;
+extern const struct datum *const compose_settings;
 
-/* JSON of two nemeses: write to each new leader, and read from the old one. */
-extern const char compose_probes[];
+/* Two nemeses: write to each new leader, and read from the old one. */
+extern const struct datum *const compose_probes;
 
 /* This fault renews a lease that is measured by the time of day. A correct Raft
  * does not notice it, so it hides no other fault, and strikes at the elections
  * of every run that supports it. */
 extern const struct compose_fault compose_step_back;
 
-/* JSON of actions after the ending that let three nodes lead in turn, and read
+/* The row of compose_events for elections. */
+extern const struct compose_event *const compose_elections;
+
+/* Steps after the ending that let three nodes lead in turn, and read
  * all keys from each. NULL ends the list. */
-extern const char *const compose_rotation[];
+extern const struct datum *const compose_rotation[];
 
 #endif

@@ -542,9 +542,9 @@ static char *compose(const struct run_request *request, size_t *size)
     uint64_t seed = request->seed.given    ? request->seed.value
                     : request->seeds.given ? request->seeds.range.first
                                            : 1;
-    struct composition composition = composition_new(support, seed);
-    *size = strlen(composition.scenario);
-    return composition.scenario;
+    char *text = compose_scenario(support, seed);
+    *size = strlen(text);
+    return text;
 }
 
 /* Returns whether the scenario is valid, and then rewrites its other spellings.

@@ -78,9 +78,9 @@ static bool settings_fit_composed(const struct test_plan *plan,
     }
     for (uint64_t seed = 1;
          fits && seed <= compose_cycle(compose_n_kinds(support)); seed++) {
-        struct composition composition = composition_new(support, seed);
-        fits = settings_fit_json(plan->set, composition.scenario, scenario);
-        free(composition.scenario);
+        char *text = compose_scenario(support, seed);
+        fits = settings_fit_json(plan->set, text, scenario);
+        free(text);
     }
     return fits;
 }

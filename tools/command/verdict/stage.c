@@ -81,7 +81,6 @@ static char *take_composed(struct test *test, const struct outcome *outcome)
     char *faults = outcome->failure != NULL || outcome->n_survived > 0
                        ? compose_name_faults(&composition, outcome->struck)
                        : NULL;
-    free(composition.scenario);
     return faults;
 }
 
