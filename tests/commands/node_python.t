@@ -312,7 +312,7 @@ It logs them at once, and commits one at a time.
   $ raftsim sweep idle.json too.json --seeds 1..2 --node 'sh counted' -j 1 -q | tail -n 1
   PASSED: 4 runs (--node 'sh counted')
   $ wc -l <starts
-  4
+  2
 
 ## The kit is compiled once, also if Python is to write no bytecode beside sources (all)
 

@@ -19,7 +19,7 @@ FOR_KITS = {
     "declaration": "reads_since offers claims shows_variables calls foresees "
     "detects_damage scratch_files takes_initial usual_commands usual_value_bytes "
     "watches watches_ends watches_changes prints_stack marks_prints debugs binary "
-    "substituted guesses",
+    "substituted guesses forks",
 }
 
 # Keys that the kits' page describes in sections of their own, and not in its tables.

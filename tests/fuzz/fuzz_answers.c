@@ -102,6 +102,18 @@ void program_child_keep_idle(struct program_child *child)
     (void)child;
 }
 
+void program_child_keep_original(struct program_child *child)
+{
+    (void)child;
+}
+
+bool program_child_fork(struct program_child *child, char *const *argv)
+{
+    (void)child;
+    (void)argv;
+    return false;
+}
+
 void program_child_end(struct program_child *child)
 {
     (void)child;

@@ -8,6 +8,7 @@
 #include <poll.h>
 #include <signal.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/mman.h>
 #include <sys/resource.h>
 #include <sys/socket.h>
@@ -449,6 +450,67 @@ void child_close_all(struct child *child)
     child_close(&child->out);
     child_close(&child->err);
     child_close(&child->status);
+}
+
+/* --- copies of a program -------------------------------------------------- */
+
+/* Sends the text with the child's ends of the three standard streams. */
+static bool send_streams(int to, const char *text, int pipes[PIPES][2])
+{
+    const int ends[] = {pipes[IN][1], pipes[OUT][1], pipes[ERR][1]};
+    _Alignas(struct cmsghdr) char control[CMSG_SPACE(sizeof ends)] = {0};
+    struct iovec data = {(char *)text, strlen(text)};
+    struct msghdr message = {.msg_iov = &data,
+                             .msg_iovlen = 1,
+                             .msg_control = control,
+                             .msg_controllen = sizeof control};
+
+    struct cmsghdr *header = CMSG_FIRSTHDR(&message);
+    header->cmsg_level = SOL_SOCKET;
+    header->cmsg_type = SCM_RIGHTS;
+    header->cmsg_len = CMSG_LEN(sizeof ends);
+    memcpy(CMSG_DATA(header), ends, sizeof ends);
+    return sendmsg(to, &message, MSG_NOSIGNAL) == (ssize_t)data.iov_len;
+}
+
+bool child_request_copy(struct child *copy, const struct child *original,
+                        const char *request)
+{
+    int pipes[PIPES][2] = {{-1, -1}, {-1, -1}, {-1, -1}, {-1, -1}};
+    adopt_orphans(true);
+    bool is_sent = open_stream(pipes[IN], IN, CHILD_PIPE) &&
+                   open_stream(pipes[OUT], OUT, CHILD_PIPE) &&
+                   open_stream(pipes[ERR], ERR, CHILD_PIPE) &&
+                   send_streams(original->in, request, pipes);
+    for (int i = IN; i <= ERR; i++) {
+        child_close(&pipes[i][1]);
+    }
+
+    *copy = (struct child){.in = pipes[IN][0],
+                           .out = pipes[OUT][0],
+                           .err = pipes[ERR][0],
+                           .status = -1,
+                           .kill_pipe = {-1, -1},
+                           .own_group = true,
+                           .started_us = wall_clock_us(),
+                           .end.complaint = ""};
+    return is_sent;
+}
+
+bool child_adopt_copy(struct child *copy, pid_t pid)
+{
+    adopt_orphans(false);
+    copy->pid = pid;
+
+    /* The group will be killed, so the program's word is not enough. A process
+     * that is not a child of this one counts as ended. */
+    if (pid <= 0 || has_ended(copy) || getpgid(pid) != pid) {
+        copy->pid = 0;
+        child_close_all(copy);
+        return false;
+    }
+    arm_kill_pipe(copy);
+    return true;
 }
 
 /* --- helpers -------------------------------------------------------------- */

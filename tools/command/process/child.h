@@ -90,6 +90,15 @@ struct child {
 /* Starts the child. Returns false if it cannot; `child->end` says why. */
 bool child_start(struct child *child, const struct child_options *options);
 
+/* Starts `copy` as a fork of the program `original`, in two calls. The first
+ * sends the program `request`, with the descriptors of three new pipes, and
+ * returns whether it could. The program has to leave an orphan that uses them,
+ * and leads a process group. Always follow it with the second call, which takes
+ * the orphan's id, or 0. That returns whether `copy` is now a child. */
+bool child_request_copy(struct child *copy, const struct child *original,
+                        const char *request);
+bool child_adopt_copy(struct child *copy, pid_t pid);
+
 /* Keeps a child with `shares_cpu` on this process's core. Call it before each
  * input to the child, with the time of the wall clock. */
 void child_pin_to_core(struct child *child, uint64_t now_us);

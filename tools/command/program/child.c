@@ -3,6 +3,7 @@
 
 #include "tools/command/program/child.h"
 
+#include <assert.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdarg.h>
@@ -12,6 +13,7 @@
 #include <unistd.h>
 
 #include "sim/base/memory.h"
+#include "tools/command/cli/options.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/process/pool.h"
@@ -52,6 +54,8 @@
 static struct {
     struct child processes[MAX_IDLE];
     size_t count;
+    struct child original; /* It only forks. Its pid is 0 if there is none. */
+    bool cannot_fork;      /* An original has failed to. */
     pid_t owner;
 } idle;
 
@@ -526,6 +530,10 @@ static void own_idle_processes(void)
     for (; idle.owner != getpid() && idle.count > 0; idle.count--) {
         child_close_all(&idle.processes[idle.count - 1]);
     }
+    if (idle.owner != getpid() && idle.original.pid != 0) {
+        child_close_all(&idle.original);
+        idle.original.pid = 0;
+    }
     if (idle.owner == 0) {
         atexit(program_end_idle_processes);
     }
@@ -565,9 +573,65 @@ bool program_child_reuse_idle(struct program_child *child)
     return false;
 }
 
+void program_child_keep_original(struct program_child *child)
+{
+    own_idle_processes();
+    assert(child->started);
+    assert(idle.original.pid == 0);
+    pass_on_errors(child);
+    idle.original = child->process;
+    child->started = false;
+}
+
+/* Returns the process id that answers the input "fork", or 0. */
+static pid_t read_forked_id(struct program_child *child)
+{
+    uint64_t id = 0;
+    char *end = exchange(child, "", 0);
+    if (end == NULL) {
+        return 0;
+    }
+    *end = '\0';
+    return options_number(child->text, &id) && id <= INT32_MAX ? (pid_t)id : 0;
+}
+
+bool program_child_fork(struct program_child *child, char *const *argv)
+{
+    own_idle_processes();
+    if (idle.cannot_fork) {
+        return false;
+    }
+
+    /* The original answers in the node's place, and so has its limits. */
+    child->process = idle.original;
+    child->started = idle.original.pid != 0;
+    idle.original.pid = 0;
+    if (!child->started && !program_child_start(child, argv)) {
+        program_child_end(child);
+        return false;
+    }
+
+    struct child copy;
+    bool is_asked =
+        child_request_copy(&copy, &child->process, "{\"input\":\"fork\"}\n");
+    if (!child_adopt_copy(&copy, is_asked ? read_forked_id(child) : 0)) {
+        idle.cannot_fork = true;
+        program_child_end(child);
+        return false;
+    }
+    idle.original = child->process;
+    child->process = copy;
+    child->size = 0;
+    return true;
+}
+
 void program_end_idle_processes(void)
 {
     own_idle_processes();
+    idle.cannot_fork = false;
+    if (idle.original.pid != 0) {
+        child_finish(&idle.original, CHILD_STOPPED);
+    }
     while (idle.count > 0) {
         child_finish(&idle.processes[--idle.count], CHILD_STOPPED);
     }

@@ -99,6 +99,14 @@ void program_child_keep_idle(struct program_child *child);
 /* Gives `child` a process from that list. Returns false if there is none. */
 bool program_child_reuse_idle(struct program_child *child);
 
+/* Keeps the process of a program that has declared `forks` as the original of
+ * later ones. The caller must still call program_child_end(). */
+void program_child_keep_original(struct program_child *child);
+
+/* Gives `child` a fork of the original, which is started from `argv` if there
+ * is none. Returns false if that fails, or has failed before. */
+bool program_child_fork(struct program_child *child, char *const *argv);
+
 /* Kills the process, if there is one, and frees what `child` owns. */
 void program_child_end(struct program_child *child);
 

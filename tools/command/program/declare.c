@@ -398,6 +398,7 @@ static void take_all_keys(const struct declaration *in)
     fields_check_keys(in->json, in->object, program_declaration_keys);
     program->has_declaration = true;
     program->declared.stays_alive = is_true(in, "stays_alive");
+    program->forks = is_true(in, "forks");
     program->declared.watches = is_true(in, "watches");
     program->declared.watches_ends = is_true(in, "watches_ends");
     program->marks_prints = is_true(in, "marks_prints");

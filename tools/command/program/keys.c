@@ -6,6 +6,8 @@ const struct help_line program_declaration_keys[] = {
     {"stays_alive", "Boolean: the process gets `stop`, also after declaring, "
                     "and is then reused for any node of any run. Nothing may "
                     "carry over; `--double-check 1` tests that."},
+    {"forks", "Boolean: it gets the input `fork` when raftsim needs another "
+              "process, so that it is loaded only once."},
     {"name", "String for reports: up to 32 letters, digits, '-' and '.'."},
     {"features", "List of `pre_vote`, `check_quorum`, `snapshots`, `members`, "
                  "`joint`, `transfer`, `reads` and `leases`. The program gets "

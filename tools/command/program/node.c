@@ -20,10 +20,11 @@ static bool start_child(struct program_node *node)
     if (program->is_silent) {
         return program_child_give_up(&node->child);
     }
+    char *const *argv = (char *const *)program->argv.items;
     return (program->declared.stays_alive &&
             program_child_reuse_idle(&node->child)) ||
-           program_child_start(&node->child,
-                               (char *const *)program->argv.items);
+           (program->forks && program_child_fork(&node->child, argv)) ||
+           program_child_start(&node->child, argv);
 }
 
 /* Returns whether the step has sent and stored nothing. */

@@ -48,7 +48,9 @@ bool program__ask_declaration(struct program *program)
         program__exchange(&node, &output);
     bool good = !answers || program__take_declaration(program, output);
     program->is_silent = node.child.end.is_silent;
-    if (good && program->declared.stays_alive) {
+    if (good && program->forks) {
+        program_child_keep_original(&node.child);
+    } else if (good && program->declared.stays_alive) {
         program_child_keep_idle(&node.child);
     }
     program_child_end(&node.child);

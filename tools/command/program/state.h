@@ -72,6 +72,7 @@ struct program {
     bool shows_variables;      /* Outputs copy the Raft's raw variables. */
     struct program_cost cost;  /* Of its steps since that was last taken. */
     bool marks_prints;         /* It sends what its Raft prints if asked. */
+    bool forks;                /* Whether it answers the input "fork". */
     bool foresees;             /* Inputs may predict syscall results. */
     struct strvec substituted; /* Libraries that its build replaced. */
     struct program_limits limits;

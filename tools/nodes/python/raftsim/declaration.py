@@ -10,6 +10,7 @@ import re
 from typing import Any
 
 from . import problems
+from .forks import forks
 from .node import Node, defines
 from .pipe import Json, pipe
 
@@ -162,6 +163,7 @@ def declare(kind: Any) -> Json:  # checks the class, and returns the declaration
             "watches": True, "debugs": True, "prints_stack": True, "marks_prints": True,
             "storage": "files", "election_timeout_us": timeouts_us(kind),
             "min_nodes": kind.min_nodes, "stays_alive": True,
+            **({"forks": True} if forks.input else {}),
             "detects_damage": kind.detects_damage is True,
             "usual_commands": SOFT_MAX_COMMANDS,
             "usual_value_bytes": SOFT_MAX_VALUE_BYTES, **command_limit(kind),

@@ -4,6 +4,7 @@ In each step, raftsim sends one input, such as a timer, and the node sends one o
 """
 
 import errno
+import functools
 import gc
 import inspect
 import os
@@ -18,6 +19,7 @@ from .admin_requests import AdminRequests, members_in
 from .channels import traffic
 from .clock import wall
 from .declaration import declare, features_of, timeouts_us
+from .forks import forks
 from .machine import machine
 from .marks import marks
 from .node import Node
@@ -305,6 +307,16 @@ class Incarnation:  # runs the user's Node, and answers each input with one outp
                 f"{given}. start() must start the server. {advice}")
 
 
+@functools.cache
+def prepare_forks() -> None:
+    """Does once what each incarnation would otherwise repeat."""
+    preload(problems.GLUE)
+    gc.disable()
+    replace(gc, enable=lambda: None)
+    gc.collect()
+    gc.freeze()
+
+
 def run(kind: type[Node]) -> NoReturn:
     """Runs the user's class `kind` until raftsim ends. Each incarnation is a fork of this
     process, and so begins with the imports done, and with nothing of an earlier one."""
@@ -312,13 +324,13 @@ def run(kind: type[Node]) -> NoReturn:
     frames.glue_names += [f"{base.__qualname__}." for base in kind.__mro__]
     entropy.check_imports()
     busy_loops.count_in_loaded(problems.GLUE)
-    while "life" not in (start := pipe.receive(ends=False)):
-        pipe.send({"declare": declaration} if start["input"] == "start" else {})
-    preload(problems.GLUE)
-    gc.disable()
-    replace(gc, enable=lambda: None)
-    gc.collect()
-    gc.freeze()
+    while "life" not in (start := forks.receive()):
+        if start["input"] == "fork":
+            prepare_forks()
+            forks.answer()
+        else:
+            pipe.send({"declare": declaration} if start["input"] == "start" else {})
+    prepare_forks()
     while child := fork():
         status = os.waitstatus_to_exitcode(waitpid(child, 0)[1])
         if status != 0:

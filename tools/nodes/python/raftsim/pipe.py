@@ -45,9 +45,10 @@ class Pipe:
         os.dup2(nothing, 0)
         os.dup2(nothing, 1)
 
-    def read_line(self) -> Any:
-        """Returns the next line's value. Ends the process at the end of the input."""
-        line = read(self.input_fd, FIRST_READ_SIZE)
+    def read_line(self, head: bytes = b"") -> Any:
+        """Returns the next line's value. Ends the process at the end of the input.
+        `head` is the part of the line that has been read already."""
+        line = head or read(self.input_fd, FIRST_READ_SIZE)
         while line[-1:] != b"\n":
             if not (more := read(self.input_fd, FIRST_READ_SIZE + 16 * len(line))):
                 _exit(0)
@@ -64,9 +65,9 @@ class Pipe:
         except BrokenPipeError:
             _exit(0)
 
-    def receive(self, ends: bool = True) -> Json:
+    def receive(self, ends: bool = True, head: bytes = b"") -> Json:
         """Returns the next input. With `ends`, the input "stop" ends the process."""
-        event: Json = self.read_line()
+        event: Json = self.read_line(head)
         if event["input"] == "stop" and ends:
             self.send({})
             _exit(0)
