@@ -134,27 +134,6 @@ The first cannot start, the second commits alone, and the third has no effect.
   FALSE ALARM: raft/threaded.py fails
   [1]
 
-## The time to the first failure is measured for each command (long)
-
-Of the two mutants, only the second commits alone.
-
-  $ copy; commits_if '__import__("rule").alone()'
-  $ printf 'def alone():\n    print(end="")\n    return False\n' >raft/rule.py
-  $ ../tests/mutants/first_failure.py raftsim ../build/tools/raftsim --node raft/threaded.py --source raft/rule.py -- --runs 1 |
-  >   sed -E 's/[0-9.]+ s\b/N s/g' | pick 'finds'
-  raftsim finds 1 of 2.
-  ../build/tools/raftsim finds 1 of 2.
-
-## The verdicts that show the changed function are counted (long)
-
-The statement that commits is in another function, and relies on the changed one.
-
-  $ copy; commits_if '__import__("rule").alone()'
-  $ printf 'def alone():\n    print(end="")\n    return False\n' >raft/rule.py
-  $ ../tests/mutants/named_functions.py raftsim --node raft/threaded.py --source raft/rule.py -- --runs 1 | tail -n 2
-  The function is shown for 1 of 1 unsafe ones.
-  Of 1 that are found, 1 have exactly one cause.
-
 ## It refuses what it cannot change (all)
 
   $ copy; echo 'def f(:' >raft/broken.py; touch other.py

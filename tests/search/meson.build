@@ -1,0 +1,38 @@
+# `raftsim test` finds known defects without a scenario that was chosen for them.
+# The limits are in runs, so that no result depends on the machine's speed.
+
+search_benchmark = [files('benchmark.py'), 'checkout=' + raftsim.full_path(),
+  '--archive', sim_checkout.full_path(), '--seconds', 'inf']
+
+# Generous, and enough for the required runs of each control.
+cheap_search_runs = '500'
+
+test('search_cheap', python,
+  args: [search_benchmark, '--only', 'c,c-*,builtin,commit-old-term,snapshot-clears-vote',
+    '--runs', cheap_search_runs, '--require', '100'],
+  depends: [raftsim, sim_checkout],
+  suite: ['mutants', 'slower'],
+  timeout: 1200,
+)
+
+test('search_mutants', python,
+  args: [search_benchmark, '--only', ','.join(['builtin'] + mutants.keys()),
+    '--runs', '10000', '--require', '95', '--reveal'],
+  depends: [raftsim, sim_checkout],
+  suite: ['mutants_long', 'long'],
+  timeout: 0,
+)
+
+test('search_benchmark', cram,
+  args: [transcripts, '--only', '(all)', files('benchmark.t')],
+  depends: raftsim,
+  suite: ['mutants', 'slower'],
+  timeout: 600,
+)
+
+test('search_scenarios', cram,
+  args: [transcripts, '--only', '(long)', files('benchmark.t')],
+  depends: raftsim,
+  suite: ['mutants_long', 'long'],
+  timeout: 0,
+)
