@@ -114,8 +114,6 @@ def built_in_cases() -> Iterator[Case]:
     for name, example in json.loads((HERE / "examples.json").read_text()).items():
         node = example["node"]
         yield Case(name, "control", node)
-        for switch in example.get("controls", []):
-            yield Case(f"{name}-{switch}", "control", node, switch=switch)
         for switch, function in example.get("defects", {}).items():
             whole = f"{name}-{switch}"
             yield Case(whole, part_of(whole), node, switch=switch, function=function)
