@@ -601,7 +601,9 @@ void sim_progress_fail(struct sim_progress *progress, enum sim_check check,
 {
     assert(sim_check_property(check) == SIM_PROGRESS);
     struct sim_cluster *cluster = progress->cluster;
-    symptom.time.until_us = cluster->now_us;
+    if (symptom.time.until_us == 0) {
+        symptom.time.until_us = cluster->now_us;
+    }
     symptom.count = 1;
     symptom.stalls = true;
     if (!progress->missed.stalls) {

@@ -102,7 +102,8 @@ static inline bool sim_progress_is_due(const struct sim_progress *progress)
 }
 
 /* Reports a liveness violation to the checker, and frees `text`. The caller
- * sets `kind` and `time.from_us` of `symptom`. */
+ * sets `kind` and `time.from_us` of `symptom`, and `time.until_us` if that is
+ * not now. */
 void sim_progress_fail(struct sim_progress *progress, enum sim_check check,
                        struct sim_symptom symptom, struct sim_text *text);
 

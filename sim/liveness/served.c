@@ -150,6 +150,10 @@ void sim_served_look(struct sim_served *served, bool fault_ended)
         served->elections_before = cluster->counts.elections;
         served->counts_elections = false;
     }
+    if (cluster->scenario->expect.settles) {
+        sim_succession_look(&served->succession, served->progress,
+                            served->since_us);
+    }
     if (cluster->now_us >= served->next_look_us) {
         served->next_look_us = cluster->now_us + PAUSE_US;
         look_at_elections(served);

@@ -8,11 +8,13 @@
  *   - no client has waited for all that time while no other client got an
  *     answer to the same kind of request;
  *   - no more leaders are elected than there are nodes. With "settles",
- *     they count as soon as a wait for progress has succeeded. */
+ *     they count as soon as a wait for progress has succeeded, and
+ *     succession.h also counts those before that. */
 #ifndef SIM_SERVED_H
 #define SIM_SERVED_H
 
 #include "sim/liveness/progress.h"
+#include "sim/liveness/succession.h"
 
 struct sim_served {
     struct sim_progress *progress; /* Gives the cluster and its faults. */
@@ -29,6 +31,7 @@ struct sim_served {
     uint64_t next_look_us;     /* When to check again. */
     bool counts_elections;     /* `grace_us` has passed since `since_us`. */
     uint64_t elections;        /* Number of elections when `grace_us` ended. */
+    struct sim_succession succession; /* Used only with "settles". */
 };
 
 /* Returns the initial state. All arguments must outlive it. */

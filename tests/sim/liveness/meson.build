@@ -4,4 +4,5 @@ units += {'sim_liveness': files(
   'test_promises.c',
   'test_rest.c',
   'test_served.c',
+  'test_succession.c',
 )}
