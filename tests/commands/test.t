@@ -42,7 +42,7 @@ The lines of causes, without the numbers that depend on the swarms.
   reads             passed      1 run
   leases            passed      3 runs
   transfers         passed      2 runs
-  members           passed      4 runs
+  members           passed      6 runs
   joint-consensus   passed      6 runs
   witnesses         passed      3 runs
   priorities        passed      3 runs
@@ -50,9 +50,9 @@ The lines of causes, without the numbers that depend on the swarms.
   little-memory     passed      3 runs
   size              passed      3 runs
   composed          passed      18 runs
-  swarms            passed      32 runs
+  swarms            passed      30 runs
   
-  The search reached 31 of 225 pairs of fault kinds; --runs 808 tries them all. It
+  The search reached 31 of 225 pairs of fault kinds; --runs 814 tries them all. It
   met 187 of 973 pairs of conditions.
   PASSED: 140 runs (raftsim's built-in library)
   $ ls
@@ -81,11 +81,13 @@ The lines of causes, without the numbers that depend on the swarms.
   joint-minority.json nodes:4 nodes:5
   large-values.json nodes:3
   leads-again.json nodes:5
+  learner-returns.json nodes:4
   long-logs.json nodes:3
   lost-change.json nodes:3
   probe.json nodes:5
   recovered-state.json nodes:3
   recoveries.json nodes:5 nodes:3
+  refused-requests.json nodes:4
   request-deposed.json nodes:3
   request-relayed.json nodes:3
   request-truncated.json nodes:5
@@ -104,10 +106,10 @@ The lines of causes, without the numbers that depend on the swarms.
 
   $ for node in $tick builtin; do raftsim test --node $node --runs 1 --json - 2>/dev/null | pick -o '"floor":\{[^}]*'; done
   "floor":{"runs":45,"made":1
-  "floor":{"runs":108,"made":1
+  "floor":{"runs":110,"made":1
   [1]
   $ unwrap <../tools/manual/verdict.md | pick -o 'That is [0-9]+ runs for a Raft without features, and [0-9]+'
-  That is 45 runs for a Raft without features, and 108
+  That is 45 runs for a Raft without features, and 110
 
 ## A budget that ends before the floor is no pass, and its advice works (all)
 
