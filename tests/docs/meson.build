@@ -6,6 +6,7 @@ test('readme', find_program('check_readme.py'), args: raftsim,
   workdir: source,
 )
 test('links', find_program('check_links.py'), suite: 'docs', workdir: source)
+test('guide', find_program('check_guide.py'), suite: 'docs')
 test('manual', find_program('check_manual.py'), suite: 'docs', workdir: source)
 test('findings', find_program('check_findings.py'), suite: 'docs')
 test('summary', find_program('check_summary.py'), args: [raftsim, tick],

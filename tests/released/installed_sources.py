@@ -33,8 +33,12 @@ def installed_sources(build: Path) -> dict[str, Path]:
 def record_sources(build: Path) -> None:
     remover = runpy.run_path(str(TOP / "tools/share/remove_old_files.py"))
     known = remover["released_files"]()
+    pages = runpy.run_path(str(TOP / "tools/share/guides.py"))["installed_pages"](TOP)
+    adapted = {TOP / path: content for path, content in pages.items()}
     for path, source in installed_sources(build).items():
-        known.setdefault(path, set()).add(remover["digest"](source))
+        known.setdefault(path, set()).add(remover["digest"](source.read_bytes()))
+        if source in adapted:
+            known[path].add(remover["digest"](adapted[source]))
 
     comment = remover["RECORD"].read_text("utf-8").splitlines()[0]
     rows = [" ".join([path, *sorted(known[path])]) for path in sorted(known)]

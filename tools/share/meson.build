@@ -53,8 +53,8 @@ install_subdir('../../scenarios',
   install_tag: 'runtime',
 )
 
-# The guides, and all that they link to. Each file keeps its place in the tree, so
-# that the links go on working.
+# The pages for users, and the examples that they link to. Each file keeps its place
+# in the tree, so that the links go on working.
 fs = import('fs')
 guides = run_command(find_program('guides.py'), meson.project_source_root(),
   check: true)
@@ -69,6 +69,9 @@ foreach file : guides.stdout().strip().split('\n')
     )
   endif
 endforeach
+meson.add_install_script('guides.py', meson.project_source_root(), guide_directory,
+  install_tag: 'runtime',
+)
 
 install_symlink('guide',
   pointing_to: '../../raftsim',

@@ -22,8 +22,8 @@ TOP = Path(__file__).resolve().parents[2]
 RECORD = TOP / "tools/share/released_files.txt"
 
 
-def digest(file: Path) -> str:
-    return hashlib.sha256(file.read_bytes()).hexdigest()[:12]
+def digest(content: bytes) -> str:
+    return hashlib.sha256(content).hexdigest()[:12]
 
 
 def released_files() -> dict[str, set[str]]:
@@ -64,7 +64,7 @@ def clean(folders: dict[str, Path]) -> None:
         if file.resolve() != folder.resolve() / inner:
             continue  # The user's link leads elsewhere, perhaps into a checkout.
 
-        if digest(file) in digests:
+        if digest(file.read_bytes()) in digests:
             remove(file)
         elif top == "lib":  # It may break a kit.
             print(f"Kept {file}: raftsim no longer installs it, but it differs from the "
