@@ -2,8 +2,6 @@
 
 #include <string.h>
 
-/* A headline can be reworded only if reports with the old one are still read.
- */
 static const struct {
     const char *name, *headline;
 } kinds[SIM_STALL_KINDS] = {
@@ -29,16 +27,24 @@ const char *sim_stall_kind_headline(enum sim_stall_kind kind)
     return kinds[kind].headline;
 }
 
+/* Releases whose reports have no name of the kind printed these headlines. */
+static const char *const released_headlines[SIM_STALL_KINDS] = {
+    [SIM_STALL_NO_LEADER] = "No leader was elected in time",
+    [SIM_STALL_NO_COMMIT] = "A leader committed nothing in time",
+    [SIM_STALL_FOLLOWER_BEHIND] = "A follower did not catch up in time",
+    [SIM_STALL_NEVER_CAUGHT_UP] = "never caught up with the leader",
+    [SIM_STALL_NO_WRITE_SERVED] = "No write was answered with OK in time",
+};
+
 enum sim_stall_kind sim_stall_kind_read(const char *name, const char *headline)
 {
-    enum sim_stall_kind named = SIM_STALL_UNNAMED;
     for (int kind = SIM_STALL_UNNAMED + 1; kind < SIM_STALL_KINDS; kind++) {
-        if (strstr(headline, kinds[kind].headline) != NULL) {
+        const char *released = released_headlines[kind];
+        if (name != NULL
+                ? strcmp(name, kinds[kind].name) == 0
+                : released != NULL && strstr(headline, released) != NULL) {
             return (enum sim_stall_kind)kind;
         }
-        if (name != NULL && strcmp(name, kinds[kind].name) == 0) {
-            named = (enum sim_stall_kind)kind;
-        }
     }
-    return named;
+    return SIM_STALL_UNNAMED;
 }

@@ -23,8 +23,8 @@ const char *sim_stall_kind_name(enum sim_stall_kind kind);
  * its subject: "still leads an old term". */
 const char *sim_stall_kind_headline(enum sim_stall_kind kind);
 
-/* Returns the kind of stall in a saved report: by its headline if that is a
- * known one, or else by `name`, which is NULL if the report has none. */
+/* Returns the kind of stall with this name in a report. The reports of early
+ * releases have no name, so for NULL the headline decides. */
 enum sim_stall_kind sim_stall_kind_read(const char *name, const char *headline);
 
 #endif

@@ -313,8 +313,10 @@ Stalls in which the same kind of request keeps failing have one cause.
   $ exchanges 'append_request rejected' 'vote_request rejected'
   FAILED: 2 cause
 
-A known headline gives the kind of a stall, because reports of earlier releases have no `stall`.
+A known headline gives the kind of a stall only without `stall`, which the reports of early releases lack.
 
+  $ causes "[stall('no_takeover', 1, $no_leader) | {'stall': kind} for kind in ('no_leader', 'no_commit')]"
+  FAILED: 2 cause
   $ causes '[stall("no_takeover", 1, text) | {"stall": "no_leader"} for text in "ab"]'
   FAILED: 1 cause
   $ causes '[stall("no_takeover", 1) | {"stall": kind} for kind in ("no_leader", "no_commit")]'

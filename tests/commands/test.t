@@ -268,7 +268,7 @@ This Raft declares transfers, and refuses each.
 
 ## Stalls of different kinds are different causes (all)
 
-The report's stall is repeated without its explanation, once as it is and once with the headline of another kind.
+The report's stall is repeated without its explanation, once as it is and once as another kind.
 
   $ check --node $variants/leader-ignores-higher-terms.so --runs 150 --no-shrink --stop-after 1 --json one.json |
   >     pick '^The failure of'
@@ -277,7 +277,7 @@ The report's stall is repeated without its explanation, once as it is and once w
   $ $python -c 'import json; report = json.load(open("one.json")); stall = report["findings"][0]
   > del stall["rule"], stall["diagnosis"]
   > del stall["identity"]
-  > report["findings"] = [stall, stall, dict(stall, headline="No leader was elected in time")]
+  > report["findings"] = [stall, stall, dict(stall, stall="no_leader", headline="No leader was elected in time")]
   > print(json.dumps(report, separators=",:"))' >both.json
   $ raftsim merge -v both.json | pick -o '^\[.\] STALLS.*'
   [1] STALLS: progress.minority_not_tolerated, in 2 runs
