@@ -40,7 +40,7 @@ enum sim_world_event_kind {
     SIM_WORLD_REQUEST_LOST,  /* A client's request to it is lost. */
     SIM_WORLD_RESPONSE_LOST, /* Its answer to a client is lost. */
     /* These events concern the whole run. */
-    /* The operator's request `action` has the outcome `text`. */
+    /* The operator's request `action`, in `request` and in words in `text`. */
     SIM_WORLD_OPERATOR,
     SIM_WORLD_SCENARIO_END,   /* The duration is over, and all faults end. */
     SIM_WORLD_LAST_REQUESTS,  /* Each kind of request is tried once more. */
@@ -48,6 +48,18 @@ enum sim_world_event_kind {
     SIM_WORLD_LIVENESS_CHECK, /* `text` says what `node` has to do. */
     SIM_WORLD_OVERLOAD,       /* `number` entries are not committed. */
     SIM_WORLD_TEXT, /* The simulator's caller has added the note `text`. */
+};
+
+/* What an event says about a request of the operator. */
+struct sim_world_request {
+    enum sim_request_news {
+        SIM_REQUEST_MADE,
+        SIM_REQUEST_POSTPONED,
+        SIM_REQUEST_REJECTED,
+        SIM_REQUEST_REJECTED_PERMANENTLY,
+    } news;
+    struct sim_set nodes,
+        by; /* The nodes that it names, and their replacements. */
 };
 
 struct sim_world_event {
@@ -71,6 +83,7 @@ struct sim_world_event {
     uint64_t term;          /* The node's term. */
     uint64_t number;        /* A count, id, index or duration, by kind. */
     const char *text;       /* Words for the trace; see each kind above. */
+    struct sim_world_request request;
 };
 
 /* Returns a deep copy in one block of memory, which the caller frees. */

@@ -149,6 +149,16 @@
   an operator asks to transfer leadership to any node
   node 1 is asked for a snapshot
   corruption targets the disk of node 2
+  $ for step in '"transfer": 2' '"add": 4, "as": "learner"' '"replace": {"node": 3, "by": 4}' '"members": [1, 2]' '"promote": 4'; do
+  >   scenario '"nodes": 4, "members": [1, 2, 3], "faults": [{"at": "500ms", "optional": true, '"$step"'}]' |
+  >     raftsim run - | pick -o '(an operator|rejected:) .*'
+  > done
+  an operator asks to transfer leadership to node 2
+  an operator asks to add node 4 as learner
+  an operator asks to replace node 3 by node 4
+  an operator asks to change the members to nodes 1, 2
+  an operator asks to promote node 4
+  rejected: promote node 4
 
 ## A shortened timeline accounts for every leader
 

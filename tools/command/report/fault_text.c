@@ -1,6 +1,5 @@
 #include "tools/command/report/fault_text.h"
 
-#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -281,34 +280,32 @@ void fault_text_add(struct sim_text *text, const struct sim_world_event *event,
     }
 }
 
-/* The event's text is like "add 4 5 as voter", and then maybe ": OUTCOME". */
 void fault_text_add_request(struct sim_text *text,
                             const struct sim_world_event *event)
 {
+    static const char *const as[] = {[SIM_AS_VOTER] = " as voter",
+                                     [SIM_AS_LEARNER] = " as learner",
+                                     [SIM_AS_WITNESS] = " as witness"};
+    const struct sim_world_request *request = &event->request;
     enum sim_action_kind kind = event->action->kind;
-    const char *targets = event->text + strcspn(event->text, " :");
-    const char *outcome = targets + strcspn(targets, ":");
-    bool is_rejected = strstr(outcome, ": rejected") == outcome;
-    if (*outcome != '\0' && !is_rejected) {
+    if (request->news == SIM_REQUEST_POSTPONED) {
         return;
     }
 
-    sim_text_put(text, is_rejected ? "rejected: " : "an operator asks to ");
+    sim_text_put(text, request->news == SIM_REQUEST_MADE
+                           ? "an operator asks to "
+                           : "rejected: ");
     sim_text_put(text, kind == SIM_ACTION_MEMBERS    ? "change the members to"
                        : kind == SIM_ACTION_TRANSFER ? "transfer leadership to"
                                                      : sim_action_name(kind));
-    for (const char *at = targets; at < outcome;) {
-        struct sim_set nodes = {{0}};
-        while (at[0] == ' ' && isdigit((unsigned char)at[1])) {
-            char *end;
-            sim_set_add(&nodes, (uint32_t)strtoul(at, &end, 10));
-            at = end;
-        }
-        if (sim_set_is_empty(&nodes)) {
-            sim_text_add(text, "%c", *at++);
-        } else {
-            fault_text_add_pattern(text, " @", &nodes);
-        }
+    if (!sim_set_is_empty(&request->nodes)) {
+        fault_text_add_pattern(text, " @", &request->nodes);
+    } else if (kind == SIM_ACTION_TRANSFER) {
+        sim_text_put(text, " any node");
     }
-    sim_text_put(text, strstr(targets, " any") == targets ? " node" : "");
+    if (!sim_set_is_empty(&request->by)) {
+        fault_text_add_pattern(text, " by @", &request->by);
+    } else if (kind == SIM_ACTION_ADD) {
+        sim_text_put(text, as[event->action->as]);
+    }
 }
