@@ -147,6 +147,16 @@ A saved crash is not fixed while it still happens and only gives a remark.
   The error still happens
   [1]
 
+The file has the error as a field. Releases up to 1.1.0 have it only within the message.
+
+  $ for edit in 's/the program crashed: /it broke with /' '/"error":/d'; do
+  >   sed "$edit" saved/*.json >edited.json
+  >   raftsim replay edited.json --node ./mine.py --search 0 2>/dev/null | unwrap | pick -o 'FIXED|The error still happens'
+  > done
+  The error still happens
+  The error still happens
+  [1]
+
 ## A library may draw random numbers while it is imported, and the Raft may not (all)
 
   $ mkdir -p site-packages/colours; echo 'import random; random.randint(0, 9)' | tee timeouts.py >site-packages/colours/__init__.py

@@ -286,6 +286,17 @@ It is accused of asking for an absurd size.
   STILL FAILING in the same way (--node ./u.so)
   [3]
 
+raftsim starts anew for ASan before the first file of a folder, however a file is laid out.
+
+  $ build -fsanitize=address; UNRULY=freed with run s.json --failures g >/dev/null
+  [3]
+  $ mkdir h; cp f/s-1.json h/1.json; sed -i '/^  "node"/d' h/1.json
+  $ python3 -m json.tool --compact --sort-keys g/s-1.json >h/2.json
+  $ UNRULY=freed raftsim replay h --search 0 | pick -o '^h/..json'
+  h/1.json
+  h/2.json
+  [3]
+
 A build without the sanitizer is no fix.
 
   $ build -fsanitize=address; UNRULY=integer with replay f/s-1.json | pick '^[A-Z]{4}'

@@ -74,9 +74,10 @@ bool program_child_give_up(struct program_child *child)
     return program_child_fail(child, "silent");
 }
 
-void program_child_crashed(struct program_child *child, const char *crash)
+void program_child_crashed(struct program_child *child,
+                           const struct program_crash *crash)
 {
-    program_child_fail(child, "%s", crash);
+    program_child_fail(child, "%s", crash->error);
 }
 
 bool program_child_refuse(struct program_child *child, const char *text)

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/out_of_memory.h"
 #include "sim/base/text.h"
 #include "tools/command/diagnosis/crash_report.h"
 #include "tools/command/diagnosis/internal.h"
@@ -266,7 +267,7 @@ static bool is_memory_limit(const struct crash_record *record,
     size_t count = crash_record_n_lines(record);
     return record->cause == CRASH_MEMORY_LIMIT ||
            (count > 0 && strcmp(crash_record_line(record, count - 1)->text,
-                                "raftsim: out of memory") == 0) ||
+                                SIM_OUT_OF_MEMORY) == 0) ||
            strstr(report->message, "runtime: out of memory") != NULL;
 }
 

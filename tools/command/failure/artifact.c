@@ -136,6 +136,14 @@ static const char *newer_text_of(struct sim_json *json,
                : text_of(json, object, name);
 }
 
+/* Releases up to 1.1.0 have a program's error only within the message. */
+static const char *error_in_old_message(const char *message)
+{
+    static const char before[] = "the program crashed: ";
+    const char *found = strstr(message, before);
+    return found != NULL ? found + strlen(before) : "";
+}
+
 static void read_failure(struct sim_json *json, struct artifact *artifact)
 {
     const struct sim_json_value *failure =
@@ -146,8 +154,9 @@ static void read_failure(struct sim_json *json, struct artifact *artifact)
     const char *check = newer_text_of(json, failure, "check");
     const char *rule = newer_text_of(json, failure, "rule");
     const char *site = newer_text_of(json, failure, "site");
+    const char *error = newer_text_of(json, failure, "error");
     if (what != NULL && kind != NULL && site != NULL && text != NULL &&
-        check != NULL && rule != NULL) {
+        check != NULL && rule != NULL && error != NULL) {
         failure_read(&artifact->failure, what, check, kind, rule);
         failure_read_site(&artifact->failure, site);
         /* Since this version, the check says how a program has failed. */
@@ -156,6 +165,9 @@ static void read_failure(struct sim_json *json, struct artifact *artifact)
         }
         terminal_make_plain(artifact->failure.what, TERMINAL_ONE_LINE);
         artifact->text = plain_copy(text, TERMINAL_LINES);
+        artifact->error =
+            plain_copy(error[0] != '\0' ? error : error_in_old_message(text),
+                       TERMINAL_ONE_LINE);
     }
 }
 
@@ -470,6 +482,7 @@ bool artifact_lacks_exemption(const struct artifact *artifact,
 void artifact_clear(struct artifact *artifact)
 {
     free(artifact->text);
+    free(artifact->error);
     free(artifact->last_steps);
     free(artifact->file);
     free(artifact->node);

@@ -10,7 +10,8 @@
  *   binary             the node's build, if its program names one
  *   max_steps, max_time_us  the run's limits, if it had any
  *   failure            "what", "check", "kind", "rule" and "site" (failure.h),
- *                      and the "text" of this one failure
+ *                      the "text" of this one failure, and the "error" that a
+ *                      program has reported as its crash
  *   diagnosis          the stack of a crash or a hang, for people to read
  *   exemptions         with "node": their names (exemptions.def), or "none"
  *   steps, time_us, hash  the length and the hash of the whole run
@@ -45,6 +46,7 @@ struct artifact {
     struct guilty_place place;    /* Where in the source it was broken. */
     struct rate rate;             /* How often other seeds failed alike. */
     char *text;                   /* Message of the failure. */
+    char *error; /* The crash that its program reported, or "". */
     /* The last lines of the trace, each with its newline, or "". */
     char *last_steps;
     char *file;               /* Path of the scenario. */

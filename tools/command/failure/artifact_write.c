@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "sim/base/json.h"
 #include "sim/base/json_pretty.h"
 #include "sim/base/json_write.h"
 #include "sim/base/memory.h"
@@ -229,7 +230,8 @@ static void put_exemptions(struct sim_json_writer *writer,
 static void put_header(struct sim_json_writer *writer, const char *file,
                        uint64_t seed, const struct runner_options *options,
                        const struct server_copy *server,
-                       const struct failure *failure, const char *text)
+                       const struct failure *failure, const char *text,
+                       const char *error)
 {
     const struct sim_options *limits = &options->simulation;
     sim_json_open_object(writer, NULL);
@@ -261,6 +263,7 @@ static void put_header(struct sim_json_writer *writer, const char *file,
     sim_json_put_text(writer, "kind", failure->kind);
     json_put_if_any(writer, "rule", failure->rule);
     json_put_if_any(writer, "site", failure->site);
+    json_put_if_any(writer, "error", error);
     sim_json_put_text(writer, "text", text);
     sim_json_close_object(writer);
 }
@@ -380,9 +383,13 @@ char *artifact_save(const char *directory, const char *file,
                                 runner_is_ended_by_node(&outcome->result));
     failure_of(&failure, &outcome->result, !repeats);
     struct server_copy server = server_copy_to_save(options->node);
+    bool has_error =
+        failure.is_crash || runner_is_ended_by_node(&outcome->result);
     put_header(&writer, file, seed, options, &server, &failure,
                !repeats ? "the run does not repeat"
-                        : failure_message(&outcome->result));
+                        : failure_message(&outcome->result),
+               has_error ? program_reported_error(options->simulation.node_type)
+                         : "");
     sim_json_put_number(&writer, "steps", result.steps);
     sim_json_put_number(&writer, "time_us", result.time_us);
     sim_json_put_hash(&writer, "hash", result.hash);
@@ -417,7 +424,7 @@ char *artifact_save_unrecorded(const char *directory, const char *file,
     struct sim_json_writer writer = {.text = NULL};
     add_lines(&tail.base, last_steps, strlen(last_steps));
     struct server_copy server = server_copy_to_save(limits->node);
-    put_header(&writer, file, seed, limits, &server, failure, message);
+    put_header(&writer, file, seed, limits, &server, failure, message, "");
     diagnosis_put(&writer, diagnosis);
     put_last_steps(&tail, &writer);
     put_server_file(&writer, &server);
@@ -434,14 +441,22 @@ static void add_member(const char *path, const char *key, const char *value)
 {
     size_t size;
     char *bytes = input_read_any(path, &size);
-    const char *at = bytes != NULL ? strstr(bytes, "\n  \"failure\":") : NULL;
-    struct sim_phrase start = sim_phrase("\n  \"%s\":", key);
-    if (at != NULL && strstr(bytes, start.text) == NULL) {
-        char *text = sim_format("%.*s%s %s,%s", (int)(at - bytes), bytes,
-                                start.text, value, at);
+    if (bytes == NULL) {
+        return;
+    }
+    struct sim_json json;
+    const struct sim_json_value *failure =
+        sim_json_open(&json, bytes, size)
+            ? sim_json_member(&json, sim_json_top(&json), "failure")
+            : NULL;
+    if (failure != NULL &&
+        sim_json_member(&json, sim_json_top(&json), key) == NULL) {
+        char *text = sim_format("%.*s\"%s\": %s,\n  %s", (int)failure->key,
+                                bytes, key, value, bytes + failure->key);
         atomic_file_write(path, text, strlen(text));
         free(text);
     }
+    sim_json_close(&json, NULL);
     free(bytes);
 }
 

@@ -180,10 +180,9 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
     replay->end = end_of(artifact, outcome, replay);
     /* The saved crash may still happen, and only give a remark now. */
     const struct strvec *guesses = program_guesses(simulation->node_type);
-    const char *crash = strstr(artifact->text, "crashed: ");
-    for (size_t i = 0; crash != NULL && i < guesses->count; i++) {
+    for (size_t i = 0; artifact->error[0] != '\0' && i < guesses->count; i++) {
         if (replay->end == REPLAY_PASSED &&
-            is_same_crash(guesses->items[i], strchr(crash, ' ') + 1, ' ')) {
+            is_same_crash(guesses->items[i], artifact->error, ' ')) {
             replay->end = REPLAY_OUTDATED;
         }
     }

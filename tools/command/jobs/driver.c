@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/out_of_memory.h"
 #include "sim/base/text.h"
 #include "sim/check/checks.h"
 #include "sim/check/survivable.h"
@@ -16,12 +17,11 @@
 #include "tools/command/failure/post_mortem.h"
 #include "tools/command/failure/replay_state.h"
 #include "tools/command/load/node.h"
-#include "tools/command/program/child.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/guide.h"
 #include "tools/command/runner/runner.h"
 
-#define OUT_OF_MEMORY "raftsim: out of memory\n" /* sim_out_of_memory() */
+#define OUT_OF_MEMORY SIM_OUT_OF_MEMORY "\n"
 
 /* A worker is a process. Callbacks may submit more and so move the array, so
  * refer to a worker by its number across them. */
@@ -72,8 +72,7 @@ static void end_all(struct driver *driver, enum driver_end end)
     driver->end = end;
     for (uint32_t i = 0; i < driver->n_submitted; i++) {
         bool waits =
-            is_only_late(driver) &&
-            strstr(pool_complaint(driver->pool, i), PROGRAM_SLOW_STEP) != NULL;
+            is_only_late(driver) && pool_had_slow_step(driver->pool, i);
         if (!waits && !driver_takes(driver, driver->workers[i].job)) {
             pool_stop(driver->pool, i);
         }

@@ -63,6 +63,9 @@ struct crash_record {
     volatile uint32_t samples_left;
     /* It is not 0 while the thread follows its loop after the first sample. */
     volatile uint32_t follows_loop;
+    /* It is not 0 once a node that is a program has spent a second in a step.
+     */
+    volatile uint32_t had_slow_step;
 
     struct crash_stack stack;
     char objects[CRASH_MAX_OBJECTS][CRASH_PATH_SIZE]; /* "" ends the list. */

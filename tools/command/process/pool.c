@@ -213,9 +213,13 @@ uint64_t pool_cpu_us(const struct pool *pool, uint32_t job)
                : child_cpu_us(&pool->jobs[job]->worker.child);
 }
 
-const char *pool_complaint(const struct pool *pool, uint32_t job)
+bool pool_had_slow_step(const struct pool *pool, uint32_t job)
 {
-    return pool->jobs[job] == NULL ? "" : pool->jobs[job]->worker.complaint;
+    assert(job < pool->n_jobs);
+    const struct crash_record *record =
+        pool->jobs[job] != NULL ? pool->jobs[job]->worker.crash_file.record
+                                : NULL;
+    return record != NULL && record->had_slow_step != 0;
 }
 
 /* --- reporting to the client ---------------------------------------------- */

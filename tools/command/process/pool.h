@@ -145,8 +145,8 @@ void pool_terminate(struct pool *pool, uint32_t job);
 /* The processor time of a job until now; 0 once its end was reported. */
 uint64_t pool_cpu_us(const struct pool *pool, uint32_t job);
 
-/* The end of what a job has printed on stderr; "" once its end was reported. */
-const char *pool_complaint(const struct pool *pool, uint32_t job);
+/* Returns whether a running job has set `had_slow_step` in its crash record. */
+bool pool_had_slow_step(const struct pool *pool, uint32_t job);
 
 /* Runs all jobs, those submitted meanwhile as well. True when each has ended;
  * false if interrupted: then nothing runs any more, whole lines of the workers

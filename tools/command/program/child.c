@@ -16,7 +16,7 @@
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/cli/wall_clock.h"
-#include "tools/command/process/pool.h"
+#include "tools/command/process/crash_record.h"
 #include "tools/command/process/stopwatch.h"
 #include "tools/command/program/error_line.h"
 #include "tools/command/program/program.h"
@@ -212,30 +212,29 @@ static char *read_output(struct program_child *child)
 
 /* Adds where the program has crashed to the name of the crash and to the
  * problem, if its error alone does not tell it from other crashes. */
-static void add_crash_site(struct program_child *child)
+static void add_crash_site(struct program_child *child,
+                           const struct program_crash *crash)
 {
     char *name = child->end.crash;
     if (!error_line_needs_site(name, sizeof child->end.crash)) {
         return;
     }
     const struct traceback_frame *site = traceback_site(
-        &child->stack, strstr(child->problem, "stack overflow") != NULL);
-    const char *advice = strstr(child->problem, "'addr2line ");
-    char address[20];
+        &child->stack,
+        crash->is_stack_overflow || error_line_is_stack_overflow(crash->error));
     if (site != NULL) {
         struct sim_phrase location = traceback_location(site);
         size_t size = strlen(child->problem);
         struct sim_text rest =
             sim_text_in(child->problem + size, sizeof child->problem - size);
         error_line_add_site(name, sizeof child->end.crash, location.text);
-        if (strstr(child->problem, location.text) == NULL) {
+        if (strstr(crash->error, location.text) == NULL) {
             sim_text_add(&rest, " (at %s, in %s)", location.text,
                          site->function);
         }
-    } else if (advice != NULL &&
-               sscanf(advice, "%*[^0]%19[0-9a-fx]", address) == 1) {
+    } else if (crash->address != NULL) {
         /* A native server without debug information has only an address. */
-        error_line_add_site(name, sizeof child->end.crash, address);
+        error_line_add_site(name, sizeof child->end.crash, crash->address);
     }
 }
 
@@ -272,7 +271,7 @@ static bool fail_by_end(struct program_child *child)
     program_child_fail(child, "%s%s%s", ending,
                        child->last_line[0] == '\0' ? "" : ": ",
                        child->last_line);
-    add_crash_site(child);
+    add_crash_site(child, &(struct program_crash){.error = child->last_line});
     return false;
 }
 
@@ -283,13 +282,17 @@ bool program_child_give_up(struct program_child *child)
         child, "did not answer within %u s; " FLUSH_ADVICE, child->timeout_s);
 }
 
-void program_child_crashed(struct program_child *child, const char *crash)
+void program_child_crashed(struct program_child *child,
+                           const struct program_crash *crash)
 {
+    snprintf(child->reported_error, sizeof child->reported_error, "%s",
+             crash->error);
     child->end.has_ended = true;
-    error_line_signature(child->end.crash, sizeof child->end.crash, crash, "");
+    error_line_signature(child->end.crash, sizeof child->end.crash,
+                         crash->error, "");
     finish_errors(child);
-    program_child_fail(child, "crashed: %s", crash);
-    add_crash_site(child);
+    program_child_fail(child, "crashed: %s", crash->error);
+    add_crash_site(child, crash);
 }
 
 /* Ends a kit, and reads the stack of its running thread. The signal is sent
@@ -402,17 +405,15 @@ static bool check_memory(struct program_child *child, bool is_last)
 /* Returns whether a program that has not answered is within its limits. */
 static bool may_wait(struct program_child *child, struct stopwatch *stopwatch)
 {
-    bool was_slow = stopwatch->taken_us >= SLOW_STEP_US;
     bool has_hung_before =
         child->notes != NULL && program_notes_expect_hang(child->notes);
     bool is_late = stopwatch_has_reached(
         stopwatch, child->process.pid,
         has_hung_before ? SLOW_STEP_US : child->timeout_s * UINT64_C(1000000));
     bool sleeps = stopwatch->asleep_us > stopwatch->taken_us / 2;
-    if (!was_slow && stopwatch->taken_us >= SLOW_STEP_US &&
-        child->node != SIM_NONE && child->client_program == 0 &&
-        getenv(POOL_WORKER_VARIABLE) != NULL) {
-        fprintf(stderr, "raftsim: node %u" PROGRAM_SLOW_STEP, child->node);
+    if (stopwatch->taken_us >= SLOW_STEP_US && child->node != SIM_NONE &&
+        child->client_program == 0) {
+        crash_record_own()->had_slow_step = 1;
     }
     if (child->is_first && stopwatch->asleep_us >= HINT_US) {
         fputs("raftsim: the program has not answered yet; " FLUSH_ADVICE

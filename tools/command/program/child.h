@@ -13,8 +13,13 @@
 
 #define PROGRAM_PROBLEM_SIZE 224u /* Room for an error message, in bytes. */
 
-/* A worker prints "raftsim: node N" and this on stderr in a slow step. */
-#define PROGRAM_SLOW_STEP " has been in one step for a second\n"
+/* A crash that a program has reported in its answer. */
+struct program_crash {
+    const char *error;
+    bool is_stack_overflow;
+    const char
+        *address; /* Where, as in "0x4f2a", if no line is known; or NULL. */
+};
 
 /* Why raftsim cannot go on with a program. Only the first reason counts. */
 struct program_refusal {
@@ -54,6 +59,7 @@ struct program_child {
     size_t n_consumed;        /* Bytes of `text` already returned as lines. */
     char problem[PROGRAM_PROBLEM_SIZE]; /* What it did wrong, as a sentence. */
     struct sim_program_end end;         /* Why it stopped answering. */
+    char reported_error[PROGRAM_PROBLEM_SIZE]; /* Its "crashed", or "". */
 
     /* Notes from its standard error, which describe a crash. */
     struct program_partial_line line, marked_line;
@@ -81,8 +87,9 @@ bool program_child_fail(struct program_child *child, const char *format, ...)
 /* Sets `child->problem` to "did not answer within N s". Returns false. */
 bool program_child_give_up(struct program_child *child);
 
-/* Sets the problem for the error `crash`, which the program has reported. */
-void program_child_crashed(struct program_child *child, const char *crash);
+/* Sets the problem for a crash that the program has reported. */
+void program_child_crashed(struct program_child *child,
+                           const struct program_crash *crash);
 
 /* Ends a kit whose step does not end, and sets its problem and its stack.
  * `done` says what its thread has done, as in "run for 20 s". Returns false. */

@@ -69,6 +69,11 @@ bool error_line_matches(const char *line)
     return false;
 }
 
+bool error_line_is_stack_overflow(const char *line)
+{
+    return strstr(line, "stack overflow") != NULL; /* Go, Rust, Lua */
+}
+
 /* In the text of an error, a value begins with one of these. */
 #define VALUE_STARTS "0123456789'\"[{(="
 

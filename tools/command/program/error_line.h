@@ -9,6 +9,9 @@
  * "KeyError: 3". A line of a log, such as "using the mirror", does not. */
 bool error_line_matches(const char *line);
 
+/* Returns whether a runtime states a stack overflow in this error. */
+bool error_line_is_stack_overflow(const char *line);
+
 /* Writes what distinguishes this crash from others: "KeyError in raft.py:120".
  * Values differ between runs, so only the start and location of the error in
  * `line` count. `function`, where it crashed, or "", can replace the latter. */

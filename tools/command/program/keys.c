@@ -227,7 +227,9 @@ const struct help_line program_output_keys[] = {
      "the first time since `start`."},
     {"crashed",
      "String: the error with which the Raft has crashed. The process is then "
-     "ended, unless the answer also has `\"stays_alive\": true`."},
+     "ended, unless the answer also has `\"stays_alive\": true`. Beside it, "
+     "`\"stack_overflow\": true` names the crash after its recursion, and the "
+     "string `crash_address` names one that has no stack."},
     {"invalid",
      "String, in place of the state: a state of the Raft that no answer can "
      "show, such as a commit index of -1. The run fails."},

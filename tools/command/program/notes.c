@@ -161,10 +161,17 @@ program_notes_finding(const struct program_notes *notes)
     return n_copies == 2 ? first : last;
 }
 
+const char *program_reported_error(const struct sim_node_type *type)
+{
+    return program__of(type)->reported_error;
+}
+
 void program__note_failure(const struct program_node *node)
 {
     struct program_notes *notes = &node->program->notes;
     const struct program_child *child = &node->child;
+    memcpy(node->program->reported_error, child->reported_error,
+           sizeof child->reported_error);
     if (!notes->is_open || notes->failed_node != SIM_NONE) {
         return;
     }

@@ -387,7 +387,11 @@ bool program__take_output(struct program_node *node,
         program__take_suspicion(node, &json);
     }
     if (crash != NULL) {
-        program_child_crashed(&node->child, crash);
+        const struct program_crash reported = {
+            .error = crash,
+            .is_stack_overflow = fields_is_true(&json, top, "stack_overflow"),
+            .address = fields_top_text(&json, "crash_address")};
+        program_child_crashed(&node->child, &reported);
         node->process_survives = fields_is_true(&json, top, "stays_alive");
     } else if (invalid != NULL && (top->n_values == 1 || node->is_traced ||
                                    fields_get(&json, top, "doubt") != NULL ||

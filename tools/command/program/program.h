@@ -75,6 +75,10 @@ const struct strvec *program_substituted(const struct sim_node_type *type);
 const struct strvec *program_guesses(const struct sim_node_type *type);
 void program_forget_guesses(const struct sim_node_type *type);
 
+/* Returns the error that the program has reported as a crash, if that was the
+ * latest way in which one of its processes failed; or else "". */
+const char *program_reported_error(const struct sim_node_type *type);
+
 /* Compares two guesses up to ": ", because the rest may vary by run. */
 bool program_is_same_guess(const char *a, const char *b);
 

@@ -22,6 +22,7 @@
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/cli/text_file.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/debug.h"
 #include "tools/command/failure/failure.h"
@@ -316,24 +317,18 @@ static bool list_files(const struct command_line *line, struct strvec *files)
 }
 
 /* An adapter with a sanitizer starts raftsim anew, which has to happen before
- * the first file is replayed. raftsim saves the node in the first lines. */
+ * the first file is replayed. The replay reports a file that is unreadable. */
 static void prepare_process_for(const char *path)
 {
-    static const char key[] = "\n  \"node\":";
-    char head[8192];
-    FILE *file = fopen(path, "r");
-    if (file == NULL) {
-        return;
+    size_t size;
+    char *text = text_file_read(path, &size);
+    cJSON *saved = text != NULL ? json_parse(text, size) : NULL;
+    const char *node = json_text(saved, "node");
+    if (node != NULL) {
+        node_prepare_saved(node);
     }
-    head[fread(head, 1, sizeof head - 1, file)] = '\0';
-    fclose(file);
-
-    const char *member = strstr(head, key);
-    cJSON *node = member != NULL ? cJSON_Parse(member + strlen(key)) : NULL;
-    if (node != NULL && cJSON_IsString(node)) {
-        node_prepare_saved(node->valuestring);
-    }
-    cJSON_Delete(node);
+    cJSON_Delete(saved);
+    free(text);
 }
 
 static enum exit_code replay_all(const struct command_line *line)

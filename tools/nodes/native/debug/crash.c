@@ -38,6 +38,27 @@ static void print_stack(int descriptor, const struct locations *locations)
     }
 }
 
+/* `address` is 0 if it is unknown, or if a stack says more. */
+static void report_signal(int signal, bool is_overflow, uintptr_t address)
+{
+    struct sim_json_writer line = {0};
+    struct sim_text error = {0};
+    sim_json_open_object(&line, NULL);
+    sim_text_add(&error, "%s (signal %d)", strsignal(signal), signal);
+    if (is_overflow) {
+        sim_text_put(&error, ", by a stack overflow");
+        sim_json_put_bool(&line, "stack_overflow", true);
+    } else if (address != 0) {
+        struct sim_phrase hex = sim_phrase("%#lx", (unsigned long)address);
+        sim_text_add(&error, "; 'addr2line -Cfie PROGRAM %s' tells where",
+                     hex.text);
+        sim_json_put_text(&line, "crash_address", hex.text);
+    }
+    pipe_put_text(&line, "crashed", error.bytes);
+    sim_json_close_object(&line);
+    pipe_send(&line);
+}
+
 /* An abort() follows the line that states its error, by which raftsim names the
  * crash. Before any other signal, the last lines do not tell the reason. */
 void crash_by_signal(int signal, uintptr_t fault)
@@ -54,15 +75,9 @@ void crash_by_signal(int signal, uintptr_t fault)
     struct locations locations = tracing_end_locations(false);
     print_stack(STDERR_FILENO, &locations);
     if (signal != SIGABRT) {
-        struct sim_text how = {0};
-        sim_text_add(&how, "%s (signal %d)", strsignal(signal), signal);
-        if (signal == SIGSEGV && fault != 0 && has_overflowed_stack()) {
-            sim_text_put(&how, ", by a stack overflow");
-        } else if (location != 0 && locations.count == 0) {
-            sim_text_add(&how, "; 'addr2line -Cfie PROGRAM %#lx' tells where",
-                         (unsigned long)location);
-        }
-        pipe_send_text("crashed", how.bytes);
+        report_signal(signal,
+                      signal == SIGSEGV && fault != 0 && has_overflowed_stack(),
+                      locations.count == 0 ? location : 0);
     }
     sigaction(signal, &(struct sigaction){.sa_handler = SIG_DFL}, NULL);
     raise(signal);
