@@ -72,10 +72,10 @@ so add reports, and change no name.
 
   $ server ./last_words; cc $crashes/last_words.c -o last_words
   $ each_report saved check server.json
-  assert: no failure
-  c++: no failure
-  c++-own-type: no failure
-  asan: no failure
+  assert: contract.program_crashed: raft in log.c:12
+  c++: contract.program_crashed: terminate called after throwing an instance of
+  c++-own-type: node.ended
+  asan: node.ended
   ubsan: no failure
   go-panic: contract.program_crashed: panic: runtime error: index out... at log.go:12
   go-logger: contract.program_crashed: panic: tocommit at log.go:40
@@ -94,7 +94,7 @@ so add reports, and change no name.
 ## A native server in Go (all)
 
   $ command -v go >/dev/null || exit 80
-  $ go build $crashes/ways.go
+  $ go build ../tests/nodes/native/go/ways/ways.go
   $ for way in index logger again fatal; do server "./ways $way"; saved check server.json; done
   contract.program_crashed: panic in ways.go:21
   contract.program_crashed: panic in ways.go:15

@@ -568,8 +568,9 @@ static const struct sim_key top_keys[] = {
     {"restart_on_exit", &exit_codes, OF_FILE(restart_on_exit),
      .max = MAX_EXIT_CODE,
      .text = "A list of exit codes with which the server ends on purpose. "
-             "raftsim then restarts it after an election timeout. A panic or "
-             "an uncaught exception still fails the run, and so does a member "
+             "raftsim then restarts it after an election timeout. A panic, a "
+             "failed assertion or an uncaught exception still fails the run, "
+             "and so does a member "
              "that keeps exiting once the faults are over."},
     {"package", &string, OF_FILE(package),
      .text = "What to install if the program is not on the `PATH`. raftsim "

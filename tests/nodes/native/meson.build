@@ -76,7 +76,7 @@ native_programs += executable('single', 'single.c',
 native_programs += executable('kit', native_sources,
   c_args: native_arguments + ['-fsanitize=undefined', '-fsanitize-undefined-trap-on-error'],
   link_args: '-Wl,-z,now',
-  dependencies: [history_formats, server_file, sim, symbols, cjson, dl],
+  dependencies: [crashes, history_formats, server_file, sim, symbols, cjson, dl],
   override_options: ['optimization=1', 'werror=false'],
   pie: true,
 )

@@ -10,6 +10,7 @@
 #include "sim/base/text.h"
 #include "tools/command/diagnosis/crash_report.h"
 #include "tools/command/diagnosis/internal.h"
+#include "tools/crashes/marks.h"
 
 /* So many of each node's last lines are shown. */
 #define PRINTED_LINES 10u
@@ -146,7 +147,7 @@ static void add_frames_to_site(struct sim_text *site,
             sim_text_add(site, "@%s:%" PRIu64,
                          slash != NULL ? slash + 1 : frame->file, frame->line);
         }
-        bool may_be_shared = crash_report_find_alarm(frame->function) != NULL ||
+        bool may_be_shared = crash_mark_find_alarm(frame->function) != NULL ||
                              (i == 0 && !has_error);
         if (!is_deliberate || !may_be_shared) {
             break;
@@ -268,7 +269,7 @@ static bool is_memory_limit(const struct crash_record *record,
     return record->cause == CRASH_MEMORY_LIMIT ||
            (count > 0 && strcmp(crash_record_line(record, count - 1)->text,
                                 SIM_OUT_OF_MEMORY) == 0) ||
-           strstr(report->message, "runtime: out of memory") != NULL;
+           report->is_out_of_memory;
 }
 
 struct crash crash_read(const struct child_end *end)

@@ -1,5 +1,5 @@
-/* Recognises the report that a language's runtime or a sanitizer prints before
- * it ends the process, among the lines of a crash record. */
+/* Looks up the source of a runtime's report (tools/crashes/runtime_report.h)
+ * among the lines of a crash record. */
 #ifndef TOOLS_DIAGNOSIS_CRASH_REPORT_H
 #define TOOLS_DIAGNOSIS_CRASH_REPORT_H
 
@@ -17,6 +17,7 @@ struct crash_report {
     const char *action;    /* "fails an assertion"; NULL if none was found. */
     const char *message;   /* The error, or "". */
     const char *signature; /* The same without its values, or "". */
+    bool is_out_of_memory; /* The runtime says so. */
     size_t first_line;     /* The earlier lines are the nodes' own. */
     /* The stack of a goroutine; and from ASan, where the memory was freed and
      * allocated. Each may have no frames. */
@@ -31,8 +32,5 @@ struct crash_report crash_report_read(struct diagnosis_memory *memory,
 void crash_report_add_frames(struct diagnosis_memory *memory, const char *path,
                              uint64_t address,
                              struct diagnosis_location *location);
-
-/* Returns the first word such as "assert" or "fatal" in the text, or NULL. */
-const char *crash_report_find_alarm(const char *text);
 
 #endif

@@ -4,8 +4,8 @@
 
 #include "sim/base/remarks.h"
 #include "sim/check/checker.h"
-#include "tools/command/program/error_line.h"
 #include "tools/command/program/program.h"
+#include "tools/crashes/error_line.h"
 
 enum failure_type failure_type_of(const struct sim_result *result)
 {

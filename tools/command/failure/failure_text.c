@@ -9,8 +9,8 @@
 #include "sim/scenario/keys.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/failure.h"
-#include "tools/command/program/error_line.h"
 #include "tools/command/program/program.h"
+#include "tools/crashes/error_line.h"
 
 /* Saved failures and reports hold these texts: never change them. */
 static const char *const type_names[FAILURE_VIOLATION] = {

@@ -17,6 +17,7 @@
 #include "tools/command/guard/ubsan.h"
 #include "tools/command/process/child.h"
 #include "tools/command/process/pool.h"
+#include "tools/crashes/marks.h"
 
 /* It names the sanitizer whose runtime raftsim has put first in LD_PRELOAD. */
 #define PRELOADED "RAFTSIM_SANITIZER"

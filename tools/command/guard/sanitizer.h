@@ -7,10 +7,6 @@
 
 #include <stdbool.h>
 
-/* The errors of the two sanitizers begin so. */
-#define ASAN_ERROR "AddressSanitizer: "
-#define UBSAN_ERROR "runtime error: "
-
 /* Keeps the arguments of main(), with which raftsim starts anew. */
 void sanitizer_keep_arguments(char **argv);
 

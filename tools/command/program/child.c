@@ -18,8 +18,8 @@
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/process/crash_record.h"
 #include "tools/command/process/stopwatch.h"
-#include "tools/command/program/error_line.h"
 #include "tools/command/program/program.h"
+#include "tools/crashes/error_line.h"
 
 #define CHUNK_SIZE ((size_t)65536)
 
@@ -109,24 +109,36 @@ static void end_marked_line(struct program_child *child)
     child->marked_line.text[0] = '\0';
 }
 
+/* Works like traceback_take_line(), and makes the frames safe to print. */
+static bool take_stack_line(struct traceback *stack, const char *line)
+{
+    if (!traceback_take_line(stack, line)) {
+        return false;
+    }
+    for (size_t i = 0; i < stack->n_frames; i++) {
+        terminal_make_plain(stack->frames[i].file, TERMINAL_ONE_LINE);
+        terminal_make_plain(stack->frames[i].function, TERMINAL_ONE_LINE);
+    }
+    return true;
+}
+
 /* Keeps the last line that states an error, or else the last line. In Python
  * these are the same; elsewhere, a stack or a version follows the error. */
 static void end_line(struct program_child *child)
 {
     const char *line = child->line.text;
     bool is_error = error_line_matches(line);
-    bool is_of_stack = traceback_take_line(&child->stack, line);
-    char function[64];
-    if (sscanf(line, " File \"%*[^\"]\", line %*u, in %63s", function) == 1) {
+    bool is_of_stack = take_stack_line(&child->stack, line);
+    struct traceback_frame frame;
+    if (traceback_read_python(&frame, line)) {
         snprintf(child->last_function, sizeof child->last_function, "%.40s",
-                 function);
+                 frame.function);
     }
-    /* C++ prints this below the type of an uncaught exception. */
-    static const char what[] = "  what():  ";
-    if (strncmp(line, what, strlen(what)) == 0) {
+    const char *exception = error_line_exception_text(line);
+    if (exception != NULL) {
         struct sim_text message = sim_text_in(child->end.crash_message,
                                               sizeof child->end.crash_message);
-        sim_text_put(&message, line + strlen(what));
+        sim_text_put(&message, exception);
         terminal_make_plain(child->end.crash_message, TERMINAL_ONE_LINE);
     }
     if (line[0] != '\0' &&
@@ -210,6 +222,14 @@ static char *read_output(struct program_child *child)
 
 /* --- what went wrong ------------------------------------------------------ */
 
+static void name_crash(struct program_child *child, const char *error,
+                       const char *function)
+{
+    error_line_signature(child->end.crash, sizeof child->end.crash, error,
+                         function);
+    terminal_make_plain(child->end.crash, TERMINAL_ONE_LINE);
+}
+
 /* Adds where the program has crashed to the name of the crash and to the
  * problem, if its error alone does not tell it from other crashes. */
 static void add_crash_site(struct program_child *child,
@@ -235,6 +255,7 @@ static void add_crash_site(struct program_child *child,
     } else if (crash->address != NULL) {
         /* A native server without debug information has only an address. */
         error_line_add_site(name, sizeof child->end.crash, crash->address);
+        terminal_make_plain(name, TERMINAL_ONE_LINE);
     }
 }
 
@@ -262,11 +283,9 @@ static bool fail_by_end(struct program_child *child)
     child->end.has_ended = ended;
     finish_errors(child);
     if (child->states_error) {
-        error_line_signature(child->end.crash, sizeof child->end.crash,
-                             child->last_line, child->last_function);
+        name_crash(child, child->last_line, child->last_function);
     } else if (ended && end->kind == CHILD_KILLED && end->code == SIGABRT) {
-        error_line_signature(child->end.crash, sizeof child->end.crash,
-                             PROGRAM_ABORT, "");
+        name_crash(child, PROGRAM_ABORT, "");
     }
     program_child_fail(child, "%s%s%s", ending,
                        child->last_line[0] == '\0' ? "" : ": ",
@@ -288,8 +307,7 @@ void program_child_crashed(struct program_child *child,
     snprintf(child->reported_error, sizeof child->reported_error, "%s",
              crash->error);
     child->end.has_ended = true;
-    error_line_signature(child->end.crash, sizeof child->end.crash,
-                         crash->error, "");
+    name_crash(child, crash->error, "");
     finish_errors(child);
     program_child_fail(child, "crashed: %s", crash->error);
     add_crash_site(child, crash);
@@ -323,7 +341,7 @@ static void take_stack(struct program_child *child)
         }
         /* A stack in another form counts as printed. Calls and answers begin
          * with a bracket. */
-        if (!traceback_take_line(&child->stack, line) &&
+        if (!take_stack_line(&child->stack, line) &&
             strchr("[{", line[0]) == NULL) {
             keep_line(child, line);
         }

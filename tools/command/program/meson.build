@@ -10,7 +10,6 @@ command_sources += files(
   'debug.c',
   'declare.c',
   'entries.c',
-  'error_line.c',
   'fields.c',
   'guesses.c',
   'input.c',
@@ -28,6 +27,5 @@ command_sources += files(
   'service.c',
   'start.c',
   'suspicion.c',
-  'traceback.c',
   'view.c',
 )

@@ -9,7 +9,7 @@
 #include <stdint.h>
 
 #include "sim/simulation.h"
-#include "tools/command/program/traceback.h"
+#include "tools/crashes/traceback.h"
 
 #define PROGRAM_LAST_LINES 6u /* So many lines of a node are shown. */
 #define PROGRAM_LINE_BYTES 240u

@@ -169,7 +169,8 @@ static bool is_allowed_exit(int code)
         is_listed =
             is_listed || settings.restart_on_exit.items[i] == (uint32_t)code;
     }
-    return is_listed && !console_shows_crash() && source.formed_into == NULL &&
+    return is_listed && !console_shows_crash() && !console_shows_abort() &&
+           source.formed_into == NULL &&
            !(machine.is_starting && (incarnation.is_first || settings.state));
 }
 

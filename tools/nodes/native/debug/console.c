@@ -10,6 +10,7 @@
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "sim/kernel/machine_numbers.h"
+#include "tools/crashes/marks.h"
 #include "tools/nodes/native/linux/bytes.h"
 #include "tools/nodes/native/linux/descriptors.h"
 #include "tools/nodes/native/linux/process.h"
@@ -20,8 +21,6 @@
 #define LAST_LINES 6u
 #define LINE_BYTES 480
 
-#define RUST_PANIC "panicked at "
-
 static struct {
     struct sim_text text;
     struct sim_text panic; /* Output from the latest panic on. */
@@ -30,7 +29,8 @@ static struct {
     char *first_panic;
     console_listener *listener;
     struct description *streams[3]; /* stdin, stdout and stderr. */
-    bool has_input_ended, is_shown, is_sent, is_in_line, has_crashed;
+    bool has_input_ended, is_shown, is_sent, is_in_line;
+    bool has_crashed, has_aborted;
 } console;
 
 /* --- writing -------------------------------------------------------------- */
@@ -70,25 +70,9 @@ void console_send_prints(void)
     console.is_sent = true;
 }
 
-/* These runtimes end a crash with an exit code that servers use too. */
-static bool shows_crash(const char *text)
+static bool has_mark(const char *text, enum crash_ending ending)
 {
-    static const char *const beginnings[] = {
-        "panic: ",                           /* Go */
-        "fatal error: ",                     /* Go */
-        "SIGABRT: ",                         /* Go, for its parts in C */
-        "SIGSEGV: ",                         /* Go, for its parts in C */
-        "Traceback (most recent call last)", /* Python */
-        "Exception in thread ",              /* Java */
-        "Node.js v",                         /* Node.js, as its last line */
-    };
-    for (size_t i = 0; i < sizeof beginnings / sizeof *beginnings; i++) {
-        if (text[0] == beginnings[i][0] &&
-            strncmp(text, beginnings[i], strlen(beginnings[i])) == 0) {
-            return true;
-        }
-    }
-    return false;
+    return crash_mark_find(text, ending).kind != MARK_NONE;
 }
 
 static void keep_up_to(struct sim_text *text, const void *data, size_t size,
@@ -100,7 +84,7 @@ static void keep_up_to(struct sim_text *text, const void *data, size_t size,
 /* Rust goes on without the thread that panics. */
 static void look_for_panic(const char *added)
 {
-    const char *panic = strstr(added, RUST_PANIC);
+    const char *panic = crash_mark_find(added, ENDING_THREAD).begin;
     if (panic != NULL) {
         char *warning =
             sim_format("a thread %.*s", (int)strcspn(panic, "\n"), panic);
@@ -110,7 +94,7 @@ static void look_for_panic(const char *added)
         process_warn(warning);
         console.panic_stack = stacks_of(current);
     }
-    if (panic != NULL || shows_crash(added)) {
+    if (panic != NULL || has_mark(added, ENDING_EXIT)) {
         console.has_crashed = true;
         console.panic.size = 0;
     }
@@ -152,7 +136,9 @@ static long print(struct description *stream, const void *data, size_t size)
     if (text->size > 2 * KEPT_BYTES) {
         bytes_drop(text, text->size - KEPT_BYTES);
     }
-    look_for_panic(memcpy(bytes_extend(text, size), data, size));
+    const char *added = memcpy(bytes_extend(text, size), data, size);
+    look_for_panic(added);
+    console.has_aborted = console.has_aborted || has_mark(added, ENDING_ABORT);
     return (long)size;
 }
 
@@ -242,23 +228,21 @@ const struct call_stack *console_panic_stack(void)
 
 bool console_shows_crash(void)
 {
-    return console.has_crashed || shows_crash(console_last_line());
+    return console.has_crashed || has_mark(console_last_line(), ENDING_EXIT);
 }
 
-/* Since Rust 1.73, the message has a line of its own after the location. */
-const char *console_panic(void)
+bool console_shows_abort(void)
+{
+    return console.has_aborted;
+}
+
+const char *console_panic(const char *lead)
 {
     static struct sim_text text;
-    const char *message = console.panic.size > 0 ? console.panic.bytes : "";
-    const char *end = message + strcspn(message, "\n");
-    if (strncmp(message, RUST_PANIC, strlen(RUST_PANIC)) == 0) {
-        message = *end == '\n' && end[-1] == ':' ? end + 1
-                                                 : message + strlen(RUST_PANIC);
-    } else if (strncmp(message, "panic: ", strlen("panic: ")) == 0) {
-        message += strlen("panic: ");
-    }
+    const char *message = crash_mark_panic_message(
+        console.panic.size > 0 ? console.panic.bytes : "");
     text.size = 0;
-    sim_text_add(&text, "panics%s%.*s", *message != '\0' ? ": " : "",
+    sim_text_add(&text, "%s%s%.*s", lead, *message != '\0' ? ": " : "",
                  (int)strcspn(message, "\n"), message);
     return text.bytes;
 }

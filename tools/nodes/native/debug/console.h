@@ -33,9 +33,13 @@ char *console_last_lines(void);
 /* Returns whether a runtime has reported a panic or an uncaught exception. */
 bool console_shows_crash(void);
 
-/* Returns "panics: MESSAGE" for the latest panic, or "panics" if no message is
+/* Returns whether C or C++ has reported a failed assertion or an uncaught
+ * exception. A handler of SIGABRT may have turned that into an exit. */
+bool console_shows_abort(void);
+
+/* Returns "LEAD: MESSAGE" for the latest panic, or only `lead` if no message is
  * known. The text is valid until the next call. */
-const char *console_panic(void);
+const char *console_panic(const char *lead);
 
 /* Returns the start of the stacks that Go has printed for a crash, or "". */
 const char *console_traceback(void);

@@ -95,7 +95,7 @@ void crash_by_exit(int code)
     console_forward();
     tracing_end(
         is_by_panic
-            ? console_panic()
+            ? console_panic("panics")
             : sim_phrase("%sexits with code %d",
                          current->n_handlers > 0 ? "gets a signal, and " : "",
                          code)
@@ -105,10 +105,10 @@ void crash_by_exit(int code)
                                              : (struct locations){.count = 0};
     print_stack(STDERR_FILENO, &locations);
     if (is_of_go && locations.count > 0) {
-        pipe_send_text("crashed", sim_format("panic%.120s at %s:%lu",
-                                             console_panic() + strlen("panics"),
-                                             basename(locations.items->file),
-                                             locations.items->line));
+        pipe_send_text("crashed",
+                       sim_format("%.125s at %s:%lu", console_panic("panic"),
+                                  basename(locations.items->file),
+                                  locations.items->line));
     }
 }
 

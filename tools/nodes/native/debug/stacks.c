@@ -10,6 +10,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
+#include "tools/crashes/traceback.h"
 #include "tools/symbols/symbols.h"
 
 /* The function that waits for a lock is among this number of innermost ones. */
@@ -192,40 +193,34 @@ struct locations stacks_locate(const struct call_stack *stack)
     return locations;
 }
 
-/* `where` is "FILE:LINE", and anything may follow. A function loses its
- * parameters, unless it has no name without them. */
-static void add_go_location(struct locations *locations, const char *function,
-                            const char *where)
+static void add_go_location(struct locations *locations,
+                            const struct go_frame *frame)
 {
-    const char *colon = strrchr(where, ':');
-    const char *parameters = strrchr(function, '(');
-    unsigned long line = colon != NULL ? strtoul(colon + 1, NULL, 10) : 0;
-    if (line > 0 && locations->count < STACK_MAX_LOCATIONS &&
-        !symbols_is_of_system(where)) {
-        int size = parameters != NULL && parameters > function
-                       ? (int)(parameters - function)
-                       : (int)strcspn(function, "\n");
-        char *file = sim_format("%.*s", (int)(colon - where), where);
-        char *real = realpath(file, NULL);
-        free(real != NULL ? file : NULL);
-        locations->items[locations->count++] = (struct source_location){
-            real != NULL ? real : file, sim_format("%.*s", size, function),
-            line, 0, NULL};
+    if (locations->count == STACK_MAX_LOCATIONS ||
+        strncmp(frame->function, "runtime.", strlen("runtime.")) == 0 ||
+        strcmp(frame->function, "panic") == 0 ||
+        symbols_is_of_system(frame->file)) {
+        return;
     }
+    char *file = sim_format("%.*s", frame->file_size, frame->file);
+    char *real = realpath(file, NULL);
+    free(real != NULL ? file : NULL);
+    locations->items[locations->count++] = (struct source_location){
+        real != NULL ? real : file, sim_strdup(frame->function), frame->line, 0,
+        NULL};
 }
 
-/* The first goroutine has panicked. Each of its frames has two lines. */
+/* The first goroutine has panicked. Unlike a struct traceback, this keeps the
+ * frames of loggers and of a second panic, because released names have them. */
 struct locations stacks_read_go(char *traceback)
 {
     struct locations locations = {.count = 0};
-    const char *function = "";
-    char *rest = strstr(traceback, "goroutine ");
-    for (char *line; (line = strsep(&rest, "\n")) != NULL && line[0] != '\0';
-         function = line) {
-        if (line[0] == '\t' && strncmp(function, "runtime.", 8) != 0 &&
-            strncmp(function, "panic(", 6) != 0 &&
-            strncmp(function, "created by ", 11) != 0) {
-            add_go_location(&locations, function, line + 1);
+    struct go_frame frame = {.line = 0};
+    enum go_line kind = GO_LINE_OTHER;
+    while (traceback != NULL && kind != GO_LINE_ENDS_STACK) {
+        kind = traceback_read_go(&frame, strsep(&traceback, "\n"));
+        if (kind == GO_LINE_ENDS_FRAME) {
+            add_go_location(&locations, &frame);
         }
     }
     return locations;

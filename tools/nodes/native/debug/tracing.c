@@ -169,7 +169,7 @@ void tracing_report(struct sim_json_writer *output)
     tracing.n_items = tracing.n_calls = 0;
     if (console_panic_stack()->count > 0) {
         struct locations locations = stacks_locate(console_panic_stack());
-        put_item(output, "panic", false, console_panic(), &locations);
+        put_item(output, "panic", false, console_panic("panics"), &locations);
     }
     if (!machine.is_go) { /* Its threads do not tell where goroutines wait. */
         put_waits(output);

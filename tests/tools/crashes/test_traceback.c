@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "sim/base/text.h"
-#include "tools/command/program/traceback.h"
+#include "tools/crashes/traceback.h"
 
 /* `lines` ends with NULL. */
 static struct traceback read_lines(const char *const *lines)
@@ -25,7 +25,7 @@ static void expect_frames(const char *const *lines, const char *frames)
     free(text.bytes);
 }
 
-Test(program_traceback, of_python_is_the_last_one_without_the_library)
+Test(traceback, of_python_is_the_last_one_without_the_library)
 {
     const char *lines[] = {
         "Traceback (most recent call last):",
@@ -40,7 +40,7 @@ Test(program_traceback, of_python_is_the_last_one_without_the_library)
     expect_frames(lines, "\n  at a.py:4, in inner\n  at a.py:9, in outer");
 }
 
-Test(program_traceback, of_go_is_that_of_the_first_goroutine)
+Test(traceback, of_go_is_that_of_the_first_goroutine)
 {
     const char *lines[] = {"goroutine 7 [running]:",
                            "runtime.throw({0x1, 0x2})",
@@ -55,7 +55,7 @@ Test(program_traceback, of_go_is_that_of_the_first_goroutine)
     expect_frames(lines, "\n  at /my/raft.go:12, in main.(*Raft).step");
 }
 
-Test(program_traceback, of_a_sanitizer_is_that_of_the_access)
+Test(traceback, of_a_sanitizer_is_that_of_the_access)
 {
     const char *lines[] = {"    #0 0x4f2a in get(int, char) /my/log.cc:5:9",
                            "    #1 0x4f3b in _start (/my/node+0x10)",
@@ -66,7 +66,7 @@ Test(program_traceback, of_a_sanitizer_is_that_of_the_access)
     expect_frames(lines, "\n  at /my/log.cc:5, in get");
 }
 
-Test(program_traceback, of_an_overflow_has_its_site_in_the_recursion)
+Test(traceback, of_an_overflow_has_its_site_in_the_recursion)
 {
     const char *lines[] = {"at a.c:2, in leaf", "at a.c:9, in odd",
                            "at a.c:5, in even", "at a.c:9, in odd",

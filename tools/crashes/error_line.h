@@ -1,6 +1,7 @@
-/* Finds the error in the stderr of a node that runs as a child process. */
-#ifndef TOOLS_ERROR_LINE_H
-#define TOOLS_ERROR_LINE_H
+/* Finds the error in the stderr of a node that runs as a child process, and
+ * names its crash. A name is not yet safe to print. */
+#ifndef TOOLS_CRASHES_ERROR_LINE_H
+#define TOOLS_CRASHES_ERROR_LINE_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -11,6 +12,10 @@ bool error_line_matches(const char *line);
 
 /* Returns whether a runtime states a stack overflow in this error. */
 bool error_line_is_stack_overflow(const char *line);
+
+/* Returns the text in the line that C++ prints below the type of an uncaught
+ * exception, or NULL for any other line. */
+const char *error_line_exception_text(const char *line);
 
 /* Writes what distinguishes this crash from others: "KeyError in raft.py:120".
  * Values differ between runs, so only the start and location of the error in

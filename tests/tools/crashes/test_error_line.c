@@ -2,7 +2,7 @@
  * the signature by which such crashes are grouped. */
 #include <criterion/criterion.h>
 
-#include "tools/command/program/error_line.h"
+#include "tools/crashes/error_line.h"
 
 Test(error_line, knows_the_forms_of_runtimes)
 {

@@ -1,11 +1,11 @@
-#include "tools/command/program/traceback.h"
+#include "tools/crashes/traceback.h"
 
 #include <fnmatch.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "tools/command/cli/terminal.h"
+#include "tools/crashes/marks.h"
 
 /* The Go kit has its own copy of the standard library here. */
 #define GO_KIT_ROOT "*/root-[0-9a-f][0-9a-f][0-9a-f][0-9a-f]*/src/*"
@@ -13,6 +13,54 @@
 static bool matches(const char *text, const char *pattern)
 {
     return fnmatch(pattern, text, 0) == 0;
+}
+
+enum go_line traceback_read_go(struct go_frame *frame, const char *line)
+{
+    if (line[0] == '\0' || matches(line, "created by *")) {
+        return GO_LINE_ENDS_STACK;
+    }
+    if (line[0] != '\t') {
+        const char *arguments = strrchr(line, '(');
+        size_t size = arguments != NULL && arguments > line
+                          ? (size_t)(arguments - line)
+                          : strlen(line);
+        struct sim_text name =
+            sim_text_in(frame->function, sizeof frame->function);
+        sim_text_add(&name, "%.*s", (int)size, line);
+        return GO_LINE_OTHER;
+    }
+
+    const char *colon = strrchr(line, ':');
+    if (colon == NULL) {
+        return GO_LINE_OTHER;
+    }
+    frame->file = line + 1;
+    frame->file_size = (int)(colon - frame->file);
+    frame->line = strtoul(colon + 1, NULL, 10);
+    return frame->line > 0 ? GO_LINE_ENDS_FRAME : GO_LINE_OTHER;
+}
+
+bool traceback_read_python(struct traceback_frame *frame, const char *line)
+{
+    char digits[10];
+    if (sscanf(line, " File \"%399[^\"]\", line %9[0-9], in %111s", frame->file,
+               digits, frame->function) != 3) {
+        return false;
+    }
+    frame->line = strtoul(digits, NULL, 10);
+    return true;
+}
+
+char *traceback_read_address(const char *line, uint64_t *address)
+{
+    const char *path = strchr(line, '(');
+    const char *offset = path != NULL ? strstr(path, "+0x") : NULL;
+    if (offset == NULL) {
+        return NULL;
+    }
+    *address = strtoull(offset + 1, NULL, 16);
+    return sim_format("%.*s", (int)(offset - path - 1), path + 1);
 }
 
 static bool is_of_library(const struct traceback_frame *frame)
@@ -27,17 +75,13 @@ static bool is_of_library(const struct traceback_frame *frame)
            matches(frame->function, "*Logger).*");
 }
 
-static void add_frame(struct traceback *traceback, struct traceback_frame frame,
-                      const char *digits)
+static void add_frame(struct traceback *traceback, struct traceback_frame frame)
 {
     struct traceback_frame *frames = traceback->frames;
     bool has_room = traceback->n_frames < TRACEBACK_MAX_FRAMES;
-    frame.line = strtoul(digits, NULL, 10);
     if (frame.line == 0 || is_of_library(&frame)) {
         return;
     }
-    terminal_make_plain(frame.file, TERMINAL_ONE_LINE);
-    terminal_make_plain(frame.function, TERMINAL_ONE_LINE);
 
     if (traceback->state == TRACEBACK_IN_PYTHON) {
         traceback->n_frames += has_room ? 1 : 0;
@@ -51,28 +95,26 @@ static void add_frame(struct traceback *traceback, struct traceback_frame frame,
 static void take_python_line(struct traceback *traceback, const char *line)
 {
     struct traceback_frame frame;
-    char digits[10];
-    if (sscanf(line, " File \"%399[^\"]\", line %9[0-9], in %111s", frame.file,
-               digits, frame.function) == 3) {
-        add_frame(traceback, frame, digits);
+    if (traceback_read_python(&frame, line)) {
+        add_frame(traceback, frame);
     }
 }
 
 static void take_go_line(struct traceback *traceback, const char *line)
 {
-    struct traceback_frame frame;
-    char digits[10];
-    const char *arguments = strrchr(line, '(');
-    if (line[0] == '\0' || matches(line, "created by *")) {
+    struct go_frame *go = &traceback->go;
+    enum go_line kind = traceback_read_go(go, line);
+    if (kind == GO_LINE_ENDS_STACK) {
         traceback->state = TRACEBACK_COMPLETE;
-    } else if (line[0] != '\t') {
-        snprintf(traceback->go_function, sizeof traceback->go_function, "%.*s",
-                 arguments != NULL ? (int)(arguments - line) : 0, line);
-    } else if (strcmp(traceback->go_function, "panic") == 0) {
+    } else if (kind == GO_LINE_ENDS_FRAME &&
+               strcmp(go->function, "panic") == 0) {
         traceback->n_frames = 0; /* Those above it have recovered from it. */
-    } else if (sscanf(line, " %399[^:]:%9[0-9]", frame.file, digits) == 2) {
-        memcpy(frame.function, traceback->go_function, sizeof frame.function);
-        add_frame(traceback, frame, digits);
+    } else if (kind == GO_LINE_ENDS_FRAME) {
+        struct traceback_frame frame = {.line = go->line};
+        struct sim_text file = sim_text_in(frame.file, sizeof frame.file);
+        sim_text_add(&file, "%.*s", go->file_size, go->file);
+        memcpy(frame.function, go->function, sizeof frame.function - 1);
+        add_frame(traceback, frame);
     }
 }
 
@@ -86,7 +128,8 @@ static void take_sanitizer_line(struct traceback *traceback, const char *line)
                strchr(line, ' ') != NULL &&
                sscanf(strrchr(line, ' '), " %399[^:]:%9[0-9]", frame.file,
                       digits) == 2) {
-        add_frame(traceback, frame, digits);
+        frame.line = strtoul(digits, NULL, 10);
+        add_frame(traceback, frame);
     }
 }
 
@@ -98,14 +141,15 @@ static bool take_kit_line(struct traceback *traceback, const char *line)
                frame.function) != 3) {
         return false;
     }
-    add_frame(traceback, frame, digits);
+    frame.line = strtoul(digits, NULL, 10);
+    add_frame(traceback, frame);
     return true;
 }
 
 /* Returns the kind of stack that begins in the line, or TRACEBACK_OUTSIDE. */
 static enum traceback_state state_begun_by(const char *line)
 {
-    if (strcmp(line, "Traceback (most recent call last):") == 0) {
+    if (strcmp(line, PYTHON_TRACEBACK ":") == 0) {
         return TRACEBACK_IN_PYTHON;
     }
     if (matches(line, "goroutine [0-9]*]:")) {

@@ -1,10 +1,10 @@
-#include "tools/command/program/error_line.h"
+#include "tools/crashes/error_line.h"
 
 #include <ctype.h>
 #include <string.h>
 
 #include "sim/base/text.h"
-#include "tools/command/cli/terminal.h"
+#include "tools/crashes/marks.h"
 
 /* The start says what may stand before a form. */
 enum start {
@@ -74,6 +74,12 @@ bool error_line_is_stack_overflow(const char *line)
     return strstr(line, "stack overflow") != NULL; /* Go, Rust, Lua */
 }
 
+const char *error_line_exception_text(const char *line)
+{
+    static const char what[] = "  what():  ";
+    return strncmp(line, what, strlen(what)) == 0 ? line + strlen(what) : NULL;
+}
+
 /* In the text of an error, a value begins with one of these. */
 #define VALUE_STARTS "0123456789'\"[{(="
 
@@ -102,7 +108,7 @@ void error_line_signature(char *signature, size_t capacity, const char *line,
     line += strspn(line, " \t");
     const char *location = last_location(line, &location_size);
     size_t size = strcspn(line, ":" VALUE_STARTS);
-    if (location == NULL && strncmp(line, "panic: ", 7) == 0) {
+    if (location == NULL && strncmp(line, GO_PANIC, strlen(GO_PANIC)) == 0) {
         size = strcspn(line, VALUE_STARTS);
     }
     if (location != NULL && size > (size_t)(location - line)) {
@@ -124,7 +130,6 @@ void error_line_signature(char *signature, size_t capacity, const char *line,
     } else if (function[0] != '\0') {
         sim_text_add(&text, " in %s", function);
     }
-    terminal_make_plain(signature, TERMINAL_ONE_LINE);
 }
 
 #define SITE_JOINT " at "

@@ -1,0 +1,4 @@
+tools_units += files(
+  'test_error_line.c',
+  'test_traceback.c',
+)
