@@ -9,6 +9,18 @@
 /* Packets are allocated in blocks of this many, which never move. */
 #define BLOCK 64u
 
+/* A leader sends the same entries to each follower, and again until it gets an
+ * answer. So packets of at least this size share their payload if it equals one
+ * of the latest few. */
+#define SHARED_BYTES 2048u
+#define N_LATEST 4u
+
+/* A free slot keeps its payload, as room for the next one. */
+struct sim_payload {
+    size_t n_users, capacity;
+    _Alignas(max_align_t) uint8_t bytes[];
+};
+
 struct sim_packets {
     struct sim_packet **slots; /* indexed by slot */
     size_t capacity;
@@ -16,7 +28,18 @@ struct sim_packets {
     uint32_t *free_slots; /* the one given back last is used first */
     size_t free_capacity;
     uint32_t n_free;
+    /* A ring of the slots into which large payloads were copied last. They may
+     * hold others by now. */
+    const struct sim_packet *latest[N_LATEST];
+    uint32_t n_copied;
 };
+
+static void release(struct sim_payload *payload)
+{
+    if (payload != NULL && --payload->n_users == 0) {
+        free(payload);
+    }
+}
 
 struct sim_packets *sim_packets_new(void)
 {
@@ -29,7 +52,7 @@ void sim_packets_free(struct sim_packets *pool)
         return;
     }
     for (uint32_t i = 0; i < pool->n_slots; i++) {
-        free(pool->slots[i]->bytes);
+        release(pool->slots[i]->payload);
     }
     for (uint32_t i = 0; i < pool->n_slots; i += BLOCK) {
         free(pool->slots[i]);
@@ -72,6 +95,55 @@ static uint32_t take_slot(struct sim_packets *pool)
     return pool->free_slots[pool->n_free];
 }
 
+/* Lets the packet use a recent payload with these bytes. If there is none, it
+ * notes the packet as the one that will have them, and returns false. */
+SIM_RARE static bool share_payload(struct sim_packets *pool,
+                                   struct sim_packet *packet,
+                                   const uint8_t *bytes, size_t size)
+{
+    for (uint32_t i = 0; i < N_LATEST; i++) {
+        const struct sim_packet *other = pool->latest[i];
+        if (other != NULL && other->size == size &&
+            memcmp(other->bytes, bytes, size) == 0) {
+            if (other->payload != packet->payload) {
+                release(packet->payload);
+                packet->payload = other->payload;
+                packet->payload->n_users++;
+            }
+            return true;
+        }
+    }
+    pool->latest[pool->n_copied++ % N_LATEST] = packet;
+    return false;
+}
+
+SIM_RARE static struct sim_payload *new_payload(size_t capacity)
+{
+    struct sim_payload *payload =
+        sim_realloc(NULL, sizeof *payload + capacity, 1);
+    payload->n_users = 1;
+    payload->capacity = capacity;
+    return payload;
+}
+
+/* A large payload is not left to a small packet, because each slot would soon
+ * have one. */
+static void copy_payload(struct sim_packet *packet, const uint8_t *bytes,
+                         size_t size)
+{
+    struct sim_payload *old = packet->payload;
+    if (old == NULL || old->n_users > 1 || old->capacity < size ||
+        old->capacity / 2 > size + SHARED_BYTES) {
+        /* A slot that is used again gets room for messages that grow. */
+        size_t spare = old != NULL && size < SHARED_BYTES ? size : 0;
+        release(old);
+        packet->payload = new_payload(size + spare);
+    }
+    if (size > 0) {
+        memcpy(packet->payload->bytes, bytes, size);
+    }
+}
+
 /* Returns a new packet whose union is left to the caller. */
 static struct sim_packet *put(struct sim_packets *pool, uint32_t from,
                               uint32_t to, const uint8_t *bytes, size_t size)
@@ -81,11 +153,11 @@ static struct sim_packet *put(struct sim_packets *pool, uint32_t from,
     packet->from = from;
     packet->to = to;
     packet->copies = 1;
-    packet->bytes = sim_grow(packet->bytes, &packet->capacity, size, 1);
-    packet->size = size;
-    if (size > 0) {
-        memcpy(packet->bytes, bytes, size);
+    if (size < SHARED_BYTES || !share_payload(pool, packet, bytes, size)) {
+        copy_payload(packet, bytes, size);
     }
+    packet->bytes = packet->payload->bytes;
+    packet->size = size;
     return packet;
 }
 

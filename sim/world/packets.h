@@ -8,13 +8,13 @@
 
 /* A packet stays in its slot until each copy is delivered or lost. */
 struct sim_packet {
-    uint32_t from;   /* sender's node id; SIM_NONE for a client */
-    uint32_t to;     /* receiver's node id; SIM_NONE for a client */
-    uint32_t copies; /* deliveries still to come; 0: the slot is free */
-    uint32_t slot;   /* the number of its slot */
-    uint8_t *bytes;  /* the payload, which the pool owns */
+    uint32_t from;        /* sender's node id; SIM_NONE for a client */
+    uint32_t to;          /* receiver's node id; SIM_NONE for a client */
+    uint32_t copies;      /* deliveries still to come; 0: the slot is free */
+    uint32_t slot;        /* the number of its slot */
+    const uint8_t *bytes; /* the pool's payload, which packets may share */
     size_t size;
-    size_t capacity; /* bytes allocated, of which `size` are used */
+    struct sim_payload *payload; /* the memory of `bytes` */
     union {
         struct {                        /* between nodes: */
             struct sim_message message; /* its kind, term and so on */

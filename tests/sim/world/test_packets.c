@@ -84,20 +84,23 @@ static void check_packet(struct sim_packets *pool, const struct model *model)
     const struct sim_packet *packet = sim_packets_get(pool, model->slot);
     cr_assert_eq(packet->size, model->size);
     cr_assert_eq(packet->copies, model->copies);
+    uint32_t n_wrong = 0;
     for (uint32_t i = 0; i < model->size; i++) {
-        cr_assert_eq(packet->bytes[i], (uint8_t)(model->first_byte + i));
+        n_wrong += packet->bytes[i] != (uint8_t)(model->first_byte + i);
     }
+    cr_assert_eq(n_wrong, 0);
 }
 
 /* Compares the pool with a plain array: no packet overwrites another one's
  * bytes, and a slot in use is never handed out again. */
-Test(packets, agrees_with_a_model)
+static void compare_with_model(uint32_t n_sizes, uint32_t size_step,
+                               uint32_t n_contents, uint32_t n_rounds)
 {
     struct sim_prng prng = sim_prng_stream(1, SIM_STREAM_LINK, 0, 0);
     struct model model[N_PACKETS] = {{0}};
     struct sim_packets *pool = sim_packets_new();
     uint32_t in_use = 0;
-    for (uint32_t round = 0; round < 20000; round++) {
+    for (uint32_t round = 0; round < n_rounds; round++) {
         struct model *one = &model[sim_prng_below(&prng, N_PACKETS)];
         if (one->copies > 0) {
             check_packet(pool, one);
@@ -105,10 +108,10 @@ Test(packets, agrees_with_a_model)
             one->copies--;
             in_use -= one->copies == 0;
         } else {
-            uint8_t bytes[200];
-            one->size = (uint32_t)sim_prng_below(&prng, sizeof bytes);
+            uint8_t bytes[9000];
+            one->size = (uint32_t)sim_prng_below(&prng, n_sizes) * size_step;
             one->copies = (uint32_t)sim_prng_between(&prng, 1, 3);
-            one->first_byte = (uint8_t)sim_prng_below(&prng, 256);
+            one->first_byte = (uint8_t)sim_prng_below(&prng, n_contents);
             for (uint32_t i = 0; i < one->size; i++) {
                 bytes[i] = (uint8_t)(one->first_byte + i);
             }
@@ -121,6 +124,31 @@ Test(packets, agrees_with_a_model)
     }
     sim_packets_free(pool);
     sim_packets_free(NULL);
+}
+
+Test(packets, agrees_with_a_model)
+{
+    compare_with_model(200, 1, 256, 20000);
+}
+
+Test(packets, agrees_with_a_model_if_large_payloads_repeat)
+{
+    compare_with_model(4, 3000, 3, 4000);
+}
+
+Test(packets, shares_a_large_payload_only_if_all_bytes_are_equal)
+{
+    static uint8_t bytes[5000];
+    struct sim_packets *pool = sim_packets_new();
+    const uint8_t *kept[3];
+    for (uint32_t i = 0; i < 3; i++) {
+        bytes[sizeof bytes - 1] = i == 1;
+        uint32_t slot = sim_packets_put(pool, 1, 2, bytes, sizeof bytes, 1);
+        kept[i] = sim_packets_get(pool, slot)->bytes;
+    }
+    cr_expect_neq(kept[0], kept[1]);
+    cr_expect_eq(kept[0], kept[2]);
+    sim_packets_free(pool);
 }
 
 Test(packets, keeps_answers_with_their_value)
