@@ -50,7 +50,7 @@ struct sim_answers {
     /* The rest is its own. */
     struct sim_output *items;
     size_t n_items, items_capacity;
-    void **kept;
+    void **kept; /* a sim_answers__block, and then what the step owns */
     size_t n_kept, kept_capacity;
     struct sim_write write;
     bool has_write;
@@ -86,9 +86,34 @@ static inline void *sim_answers_grow(void *array, size_t *capacity, size_t n,
     return array;
 }
 
+#define SIM_ANSWERS__BLOCK_SIZE 8192u
+
+/* Room for the small copies of a step. */
+struct sim_answers__block {
+    uint8_t bytes[SIM_ANSWERS__BLOCK_SIZE];
+    size_t used;
+};
+
+/* Returns the block, which is made at the first call. */
+static inline struct sim_answers__block *
+sim_answers__get_block(struct sim_answers *answers)
+{
+    if (answers->n_kept == 0) {
+        void *block = calloc(1, sizeof(struct sim_answers__block));
+        if (block == NULL) {
+            abort();
+        }
+        answers->kept = (void **)sim_answers_grow(
+            answers->kept, &answers->kept_capacity, 0, sizeof(void *));
+        answers->kept[answers->n_kept++] = block;
+    }
+    return (struct sim_answers__block *)answers->kept[0];
+}
+
 /* Memory from malloc() that is freed when the next step begins. */
 static inline void *sim_answers_own(struct sim_answers *answers, void *memory)
 {
+    sim_answers__get_block(answers);
     answers->kept =
         (void **)sim_answers_grow(answers->kept, &answers->kept_capacity,
                                   answers->n_kept, sizeof(void *));
@@ -111,6 +136,20 @@ static inline const uint8_t *sim_answers_keep(struct sim_answers *answers,
 {
     return (const uint8_t *)sim_answers_own(answers,
                                             sim_answers_copy(bytes, size));
+}
+
+/* The same for an output, mostly without an allocation. A library gets no such
+ * copy, because a sanitizer could not see where it ends. */
+static inline const uint8_t *sim_answers__keep(struct sim_answers *answers,
+                                               const void *bytes, size_t size)
+{
+    struct sim_answers__block *block = sim_answers__get_block(answers);
+    if (size == 0 || size > sizeof block->bytes - block->used) {
+        return sim_answers_keep(answers, bytes, size);
+    }
+    uint8_t *copy = block->bytes + block->used;
+    block->used += (size + 15) / 16 * 16; /* as malloc() aligns */
+    return (const uint8_t *)memcpy(copy, bytes, size);
 }
 
 /* --- chance --------------------------------------------------------------- */
@@ -154,9 +193,10 @@ static inline void sim_answers_init(struct sim_answers *answers,
 /* A step begins: what the last one answered is gone. */
 static inline void sim_answers_begin(struct sim_answers *answers)
 {
-    while (answers->n_kept > 0) {
+    while (answers->n_kept > 1) {
         free(answers->kept[--answers->n_kept]);
     }
+    sim_answers__get_block(answers)->used = 0;
     answers->n_items = 0;
     answers->has_write = false;
     answers->first_before = answers->first_index;
@@ -182,6 +222,7 @@ static inline void sim_answers_free(struct sim_answers *answers)
         free((void *)sim_answers__bytes(&answers->held[i]));
     }
     free(answers->items);
+    free(answers->kept[0]);
     free(answers->kept);
     free(answers->written);
     free(answers->applied);
@@ -204,12 +245,28 @@ static inline struct sim_output *sim_answers_add(struct sim_answers *answers,
     return output;
 }
 
+/* Keeps a message. A leader often sends the same large one to each follower,
+ * and one copy then serves them all. */
+static inline const uint8_t *
+sim_answers__keep_message(struct sim_answers *answers, const uint8_t *bytes,
+                          size_t size)
+{
+    if (size > SIM_ANSWERS__BLOCK_SIZE / 4 && answers->n_items > 0) {
+        const struct sim_output *last = &answers->items[answers->n_items - 1];
+        if (last->kind == SIM_OUTPUT_SEND && last->send.size == size &&
+            memcmp(last->send.bytes, bytes, size) == 0) {
+            return last->send.bytes;
+        }
+    }
+    return sim_answers__keep(answers, bytes, size);
+}
+
 /* Of those below, each adds the output of its name (see sim/node.h). */
 
 static inline void sim_answers_send(struct sim_answers *answers, uint32_t to,
                                     const uint8_t *bytes, size_t size)
 {
-    const uint8_t *kept = sim_answers_keep(answers, bytes, size);
+    const uint8_t *kept = sim_answers__keep_message(answers, bytes, size);
     struct sim_output *output = sim_answers_add(answers, SIM_OUTPUT_SEND);
     output->send.to = to;
     output->send.after_write = answers->waits ? answers->last_write : 0;
@@ -309,7 +366,7 @@ static inline uint64_t sim_answers_append(struct sim_answers *answers,
     if (answers->n_written == 0) {
         write->first_index = answers->end + 1;
     }
-    const uint8_t *data = sim_answers_keep(answers, entry->data, entry->size);
+    const uint8_t *data = sim_answers__keep(answers, entry->data, entry->size);
     answers->written = (struct sim_entry *)sim_answers_grow(
         answers->written, &answers->written_capacity, answers->n_written,
         sizeof *entry);
@@ -510,8 +567,9 @@ static inline void sim_answers__tell(struct sim_answers *answers)
         (answers->waits && answers->last_durable < answers->told_after)) {
         return;
     }
-    struct sim_entry *entries = (struct sim_entry *)sim_answers_own(
-        answers, sim_answers_copy(answers->applied, n * sizeof *entries));
+    const void *kept = sim_answers__keep(answers, answers->applied,
+                                         n * sizeof *answers->applied);
+    const struct sim_entry *entries = (const struct sim_entry *)kept;
     for (size_t i = 0; i < n; i++) {
         sim_answers_own(answers, (void *)entries[i].data);
     }

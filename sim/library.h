@@ -172,9 +172,9 @@ static inline void sim_adapter__end_write(struct sim_adapter *self)
 
     struct sim_write write = answers->write;
     write.n_entries = (uint32_t)answers->n_written;
-    write.entries = (const struct sim_entry *)sim_answers_own(
-        answers, sim_answers_copy(answers->written,
-                                  answers->n_written * sizeof *write.entries));
+    const void *entries = sim_answers__keep(
+        answers, answers->written, answers->n_written * sizeof *write.entries);
+    write.entries = (const struct sim_entry *)entries;
     if (write.has_snapshot && sim_adapter__is_fixed(self->base.type)) {
         sim_adapter__add_voters(self, &write.snapshot);
     }
@@ -365,14 +365,24 @@ static inline uint8_t *sim_adapter__extend(struct sim_adapter *self,
     return self->draft + self->draft_size - size;
 }
 
+#define SIM_ADAPTER__MAX_NUMBER_SIZE ((size_t)10)
+
+/* Writes a number, and returns its end. */
+static inline uint8_t *sim_adapter__write(uint8_t *at, uint64_t number)
+{
+    for (; number >= 0x80; number >>= 7) {
+        *at++ = (uint8_t)(number | 0x80);
+    }
+    *at = (uint8_t)number;
+    return at + 1;
+}
+
 /* Adds a number to the next message. A negative one survives the casts. */
 static inline void sim_adapter_put(void *node, uint64_t number)
 {
     struct sim_adapter *self = (struct sim_adapter *)node;
-    for (; number >= 0x80; number >>= 7) {
-        *sim_adapter__extend(self, 1) = (uint8_t)(number | 0x80);
-    }
-    *sim_adapter__extend(self, 1) = (uint8_t)number;
+    uint8_t *at = sim_adapter__extend(self, SIM_ADAPTER__MAX_NUMBER_SIZE);
+    self->draft_size = (size_t)(sim_adapter__write(at, number) - self->draft);
 }
 
 /* Adds bytes to the next message. Pointers and a struct's padding must not be
@@ -403,21 +413,25 @@ static inline void sim_adapter_send(void *node, uint32_t to,
         summary->granted && (kind == SIM_MESSAGE_APPEND_RESPONSE ||
                              kind == SIM_MESSAGE_INSTALL_RESPONSE);
 
-    size_t contents_size = self->draft_size;
-    sim_adapter_put(self, (uint64_t)kind);
-    sim_adapter_put(self, summary->term);
-    sim_adapter_put(self,
-                    !is_append && !is_install && summary->granted ? 1 : 0);
-    sim_adapter_put(self, acknowledges ? summary->match_index : 0);
-    sim_adapter_put(self, is_append ? summary->n_entries : 0);
-    sim_adapter_put(self, has_position ? summary->place.term : 0);
-    sim_adapter_put(self, has_position ? summary->place.index : 0);
-    sim_adapter_put(self, is_install ? summary->offset : 0);
-    sim_adapter_put(self, is_install ? summary->chunk_size : 0);
-    sim_adapter_put(self, is_append ? summary->commit_index : 0);
-    sim_adapter_put(self, self->draft_size - contents_size);
+    /* The summary has ten numbers, and its size follows. */
+    uint8_t *start =
+        sim_adapter__extend(self, 10 * SIM_ADAPTER__MAX_NUMBER_SIZE + 1);
+    uint8_t *at = start;
+    at = sim_adapter__write(at, (uint64_t)kind);
+    at = sim_adapter__write(at, summary->term);
+    at = sim_adapter__write(
+        at, !is_append && !is_install && summary->granted ? 1 : 0);
+    at = sim_adapter__write(at, acknowledges ? summary->match_index : 0);
+    at = sim_adapter__write(at, is_append ? summary->n_entries : 0);
+    at = sim_adapter__write(at, has_position ? summary->place.term : 0);
+    at = sim_adapter__write(at, has_position ? summary->place.index : 0);
+    at = sim_adapter__write(at, is_install ? summary->offset : 0);
+    at = sim_adapter__write(at, is_install ? summary->chunk_size : 0);
+    at = sim_adapter__write(at, is_append ? summary->commit_index : 0);
+    at = sim_adapter__write(at, (uint64_t)(at - start));
     sim_adapter__end_write(self);
-    sim_answers_send(&self->answers, to, self->draft, self->draft_size);
+    sim_answers_send(&self->answers, to, self->draft,
+                     (size_t)(at - self->draft));
     self->draft_size = 0;
 
     if (kind == SIM_MESSAGE_OTHER ||
@@ -668,14 +682,12 @@ static inline void sim_adapter__start(struct sim_adapter *self)
 static inline void sim_adapter__receive(struct sim_adapter *self,
                                         const struct sim_input *input)
 {
-    struct sim_message summary;
-    sim_adapter__classify(input->message.bytes, input->message.size, &summary);
-    self->hears_leader = summary.kind == SIM_MESSAGE_APPEND_REQUEST ||
-                         summary.kind == SIM_MESSAGE_INSTALL_REQUEST;
-
     self->unread = input->message.bytes;
     self->unread_end = sim_adapter__summary(self->unread, input->message.size);
     if (self->unread_end != NULL) {
+        uint8_t kind = *self->unread_end; /* The summary begins with it. */
+        self->hears_leader = kind == SIM_MESSAGE_APPEND_REQUEST ||
+                             kind == SIM_MESSAGE_INSTALL_REQUEST;
         self->library->receive(self, input->message.from);
     } else {
         SIM_ADAPTER__FAIL(self, "a message is not from sim_adapter_send()");

@@ -44,6 +44,28 @@ static const struct sim_write *write_of(void)
     return &outputs.items[0].write;
 }
 
+/* The messages are equal in pairs, and the pairs differ in their last byte. */
+Test(answers, keeps_messages_of_any_size_apart_and_aligned)
+{
+    static uint8_t bytes[20000];
+    begin_life(1, 0, false);
+    for (size_t size = 1; size < sizeof bytes; size += size / 2 + 1) {
+        sim_answers_begin(&answers);
+        for (uint8_t i = 0; i < 40; i++) {
+            bytes[size - 1] = i / 2;
+            sim_answers_send(&answers, 2, bytes, size);
+        }
+        end_step();
+        for (uint8_t i = 0; i < 40; i++) {
+            const uint8_t *kept = outputs.items[i].send.bytes;
+            bytes[size - 1] = i / 2;
+            cr_assert_eq(memcmp(kept, bytes, size), 0);
+            cr_assert_eq((uintptr_t)kept % sizeof(uint64_t), 0);
+        }
+    }
+    sim_answers_free(&answers);
+}
+
 Test(answers, copies_what_it_is_given)
 {
     char data[] = "abc";
