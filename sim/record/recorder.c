@@ -12,6 +12,20 @@
 
 /* --- records -------------------------------------------------------------- */
 
+/* A long run's arrays do not fit into the cache. This asks for the memory of a
+ * later item, so that no step has to wait for it. */
+__attribute__((always_inline)) static inline void
+prefetch(const void *items, size_t count, size_t capacity, size_t size)
+{
+    enum { ITEMS_AHEAD = 4, CACHE_LINE = 64 };
+    if (count + ITEMS_AHEAD < capacity) {
+        const char *item = (const char *)items + (count + ITEMS_AHEAD) * size;
+        for (size_t at = 0; at < size; at += CACHE_LINE) {
+            __builtin_prefetch(item + at, 1);
+        }
+    }
+}
+
 /* Returns a new record with its time and node. It is valid until the next. */
 static struct rec_record *add(struct sim_recorder *rec, enum rec_kind kind,
                               uint32_t node)
@@ -20,6 +34,8 @@ static struct rec_record *add(struct sim_recorder *rec, enum rec_kind kind,
     assert(rec->n_records < REC_NONE);
     rec->records = sim_grow(rec->records, &rec->records_capacity,
                             rec->n_records + 1, sizeof *rec->records);
+    prefetch(rec->records, rec->n_records, rec->records_capacity,
+             sizeof *rec->records);
     struct rec_record *record = &rec->records[rec->n_records];
     *record = (struct rec_record){
         .kind = kind,
@@ -403,6 +419,8 @@ uint32_t sim_recorder_send(struct sim_recorder *rec, uint32_t node, uint32_t to,
     assert(rec->n_messages < REC_NONE);
     rec->messages = sim_grow(rec->messages, &rec->messages_capacity,
                              rec->n_messages + 1, sizeof *rec->messages);
+    prefetch(rec->messages, rec->n_messages, rec->messages_capacity,
+             sizeof *rec->messages);
     rec->messages[rec->n_messages] = (struct rec_message){
         .from = node,
         .to = to,

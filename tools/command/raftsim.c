@@ -6,6 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
+#ifdef __GLIBC__
+#include <malloc.h>
+#endif
 
 #include "tools/command/cli/command.h"
 #include "tools/command/cli/help.h"
@@ -57,8 +60,20 @@ static enum exit_code run_named_command(int argc, char **argv)
     return EXIT_BAD_INPUT;
 }
 
+/* Each run would otherwise return its memory to Linux, and the next one pay a
+ * page fault for each page again. The records of a long run stay outside the
+ * heap, where they grow without being copied. */
+static void keep_freed_memory(void)
+{
+#ifdef __GLIBC__
+    mallopt(M_TRIM_THRESHOLD, 32 << 20);
+    mallopt(M_MMAP_THRESHOLD, 4 << 20);
+#endif
+}
+
 int main(int argc, char **argv)
 {
+    keep_freed_memory();
     signal(SIGXFSZ, SIG_IGN); /* a file that grows too large is an error */
     signal(SIGCHLD, SIG_DFL); /* ignored, it hides how a child has ended */
     enum exit_code code = node_prepare_process(argv)

@@ -416,7 +416,7 @@ static char *adapt(const struct run_request *request, char *bytes, size_t *size)
         return bytes;
     }
     if (request->portable && request->type != NULL) {
-        cJSON *set = cJSON_Duplicate(tree, 1);
+        cJSON *set = request->set.count > 0 ? cJSON_Duplicate(tree, 1) : NULL;
         adapt_make_portable(tree, request->type);
         adapt_to_limits(tree, program_limits(request->type));
         settings_restore(&request->set, set, tree);

@@ -20,6 +20,7 @@ struct scenario_file {
     struct input_text text;           /* Read once: it may be standard input. */
     struct sim_scenario_text *parsed; /* NULL if the text is not JSON. */
     bool is_composed;                 /* The text is made anew for each seed. */
+    uint64_t seed;                    /* The seed for which it was read. */
     struct remark_counts remarks;     /* Its parts that tested nothing. */
     struct guide *guide; /* Coverage-guided search (--guided), or NULL. */
 };
@@ -81,6 +82,7 @@ static bool read_file(struct seed_loop *loop, int i, uint64_t seed)
     sim_scenario_text_free(loop->files[i].parsed);
     free((char *)loop->files[i].text.bytes);
     loop->files[i].text = (struct input_text){.bytes = bytes, .size = size};
+    loop->files[i].seed = seed;
     loop->files[i].parsed = sim_scenario_text_new(bytes, size);
     if (!run_is_brief(loop->run) || loop->run->request.trace != NULL) {
         sim_scenario_text_note_drawn(loop->files[i].parsed);
@@ -91,7 +93,8 @@ static bool read_file(struct seed_loop *loop, int i, uint64_t seed)
 /* Gives a composed file the text of this seed. Returns whether that worked. */
 static bool compose_for_seed(struct seed_loop *loop, int i, uint64_t seed)
 {
-    return !loop->files[i].is_composed || read_file(loop, i, seed);
+    return !loop->files[i].is_composed || loop->files[i].seed == seed ||
+           read_file(loop, i, seed);
 }
 
 /* Notes the run of file `i` with this seed, and returns its scenario, or NULL
