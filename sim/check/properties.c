@@ -227,7 +227,7 @@ static const struct {
      .is_promise = true},
     {"client_programs", TITLES("Client Programs' Checks", "with \"programs\""),
      "No client program of a server's file exits with a code that reports a "
-     "finding.",
+     "failure.",
      .hidden = NULL},
 };
 

@@ -310,8 +310,8 @@ static const struct sim_key top_keys[] = {
          "nodes' random numbers](#needs_timing). It does not change a run."},
     {"continue_after", &survivable_checks, AT(continue_after),
      .text = "The run goes on after it has failed one of these "
-             "[checks](checks.md#going-on-after-a-breach), so that a known "
-             "defect does not hide what follows."},
+             "[checks](checks.md#going-on-after-a-failed-check), so that a "
+             "known defect does not hide what follows."},
     {"continue_at", &message_kinds, AT(continue_at),
      .text = "Limits `continue_after` to the failures in which a node sends or "
              "handles one of these kinds of message. `other` also stands for "

@@ -116,7 +116,7 @@ The lines of causes, without the numbers that depend on the swarms.
   $ check --node $tick --runs 44 --junit junit.xml >out
   [1]
   $ tail -n 3 out | unwrap; pick -o '<failure type="[a-z]+" message="A pass needs' <junit.xml
-  A pass needs a floor of 45 runs, but the budget ended after 44. Leave out --time, and give --runs 45 or more, or neither option. UNDECIDED: 44 runs
+  A pass needs 45 runs, but the budget ended after 44. Leave out --time, and give --runs 45 or more, or neither option. UNDECIDED: 44 runs
   <failure type="undecided" message="A pass needs
   $ check --node $tick $(unwrap <out | pick -o -e '--runs [0-9]+') | tail -n 1
   PASSED: 45 runs
@@ -140,9 +140,9 @@ The lines of causes, without the numbers that depend on the swarms.
 ## The floor has only the sizes of cluster that a program supports (all)
 
   $ sed 's/"stays_alive": True/&, "min_nodes": 3, "max_nodes": 3/' ../tools/nodes/template.py >three.py
-  $ check --node "$python three.py" --runs 1 --json three.json | pick -o '^single-node.*|floor of [0-9]+ runs'
+  $ check --node "$python three.py" --runs 1 --json three.json | pick -o '^single-node.*|A pass needs [0-9]+ runs'
   single-node not tested the node does not run in a cluster of that size
-  floor of 41 runs
+  A pass needs 41 runs
   [1]
   $ members second-vote swarm-joiners <three.json
   "second-vote":"cluster_size"
@@ -475,9 +475,9 @@ Runs on 3 nodes have a waived crash, and the first on 4 does not end.
 
   $ DOES='case $input in *\"nodes\":4*) sleep 60 ;; *\"start\"*) ;; *) echo "{\"crashed\": \"Bad\"}" ;; esac' \
   >   check --node "$follower" -j 1 --time 3s --allow contract | unwrap |
-  >   pick -o 'declares stays_alive|A pass needs a floor of 45 runs|Leave out --time|PASSED|UNDECIDED'
+  >   pick -o 'declares stays_alive|A pass needs 45 runs|Leave out --time|PASSED|UNDECIDED'
   declares stays_alive
-  A pass needs a floor of 45 runs
+  A pass needs 45 runs
   Leave out --time
   UNDECIDED
   [1]
@@ -571,7 +571,7 @@ That finds a stall which does not repeat.
   $ raftsim merge -v ../tests/failures/test-a6dace16-passed.json | pick '^(elections|minority-down|This|UNDECIDED|PASSED)'
   minority-down not tested the report has no run of it
   elections passed 1 run
-  This test was made by an earlier raftsim, which did not have the floor that a
+  This test was made by an earlier raftsim, which did not make the runs that a
   UNDECIDED: 20 runs (raftsim's built-in library)
   [1]
   $ raftsim merge -v ../tests/failures/test-a6dace16-failed.json | pick '^(\[|saved|elections|FAILED)'

@@ -61,8 +61,8 @@ It stays that short with many findings and long names, and its last line keeps t
 ## An undecided test says only why
 
   $ raftsim test --runs 5 2>&1
-  A pass needs a floor of 110 runs, but the budget ended after 5. Leave out
-  --time, and give --runs 110 or more, or neither option.
+  A pass needs 110 runs, but the budget ended after 5. Leave out --time, and give
+  --runs 110 or more, or neither option.
   UNDECIDED: 5 runs; 27 topics not reached (raftsim's built-in library)
   [1]
 

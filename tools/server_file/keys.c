@@ -176,9 +176,9 @@ const struct sim_key server__client_keys[] = {
      .text = "A request that removes `{key}`. It shows a snapshot that is "
              "merged into the state. For Redis, `{}` means `DEL {key}`."},
     {"until", &strings, OF_CLIENT(until),
-     .text = "For `raw`: a list of shell patterns. A reply is whole as soon as "
-             "one of them matches all that has come (default: when the server "
-             "hangs up, or after one frame)."},
+     .text = "For `raw`: a list of shell patterns. A reply is complete once "
+             "the bytes received so far match one of them (default: when the "
+             "server hangs up, or after one frame)."},
     {"frame", OBJECT(frame_keys)},
     {0},
 };
@@ -291,10 +291,10 @@ static const struct sim_key program_keys[] = {
              "with an `end` then count as its successes."},
     {"restart_on_exit", &exit_codes, OF_PROGRAM(restart_on_exit),
      .max = SERVER_MAX_EXIT_CODE,
-     .text = "Exit codes after which it starts again. Any other code but 0 is "
-             "a finding."},
+     .text = "Exit codes after which it starts again. Any other code but 0 "
+             "fails the run."},
     {"exit_codes", &pairs, OF_PROGRAM(exit_codes),
-     .text = "An object that says what the exit code of each finding means, "
+     .text = "An object that says what each failing exit code means, "
              "such as `{\"10\": \"a write is lost\"}`. Reports quote that."},
     {"after_start", &scenario__flag, OF_PROGRAM(after_start),
      .text = "`true` if it runs after each start of `{node}`, until it exits "

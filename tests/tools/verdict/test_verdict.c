@@ -95,7 +95,7 @@ Test(verdict, a_shard_passes_only_with_its_part_of_the_required_runs)
     verdict->required_made--;
     expect_undecided(TEST_REQUIRED_UNFINISHED);
     char *advice =
-        sim_format("A pass needs a floor of %" PRIu64 " runs, %" PRIu64
+        sim_format("A pass needs %" PRIu64 " runs, %" PRIu64
                    " of them here, but the budget ended after %" PRIu64
                    ". Leave out --time, and give --runs %" PRIu64
                    " or more, or neither option.",

@@ -93,7 +93,7 @@ void report_print_difference(const struct report *report, unsigned width,
             ? "The same scenario and seed, run twice side by side, behaved "
               "differently. A run must be reproducible: a program takes its "
               "random numbers from \"seed\" and the time from \"now_us\", "
-              "and keeps nothing in files or from an earlier life."
+              "and keeps nothing in files or from an earlier start."
             : "The same scenario and seed, run twice side by side, behaved "
               "differently. A run must be reproducible: the node or the "
               "simulator depends on something besides the scenario and the "

@@ -14,8 +14,8 @@ static const char *why_not_mergeable(const struct test_verdict *verdict,
     /* A different floor (required runs) wins, unless the Raft differs too. */
     if (problem != test_other_node && memcmp(verdict->required, other->required,
                                              sizeof verdict->required) != 0) {
-        return "its test had another floor than those of the other reports; "
-               "run all shards with the same raftsim";
+        return "its test had other required runs than those of the other "
+               "reports; run all shards with the same raftsim";
     }
     if (problem == NULL) {
         problem = other_build_mismatch(&verdict->findings.other,

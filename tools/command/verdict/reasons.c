@@ -80,11 +80,10 @@ void test_add_why_undecided(struct sim_text *text,
     case TEST_OLD_REPORT:
         sim_text_put(text,
                      "This test was made by an earlier raftsim, which did "
-                     "not have the floor that a pass needs. Run it again.");
+                     "not make the runs that a pass needs. Run it again.");
         break;
     case TEST_REQUIRED_UNFINISHED:
-        sim_text_add(text, "A pass needs a floor of %" PRIu64 " runs",
-                     required);
+        sim_text_add(text, "A pass needs %" PRIu64 " runs", required);
         if (verdict->shards.count > 1) {
             sim_text_add(text, ", %" PRIu64 " of them here",
                          test_required_of_shards(verdict));

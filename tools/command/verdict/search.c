@@ -137,7 +137,7 @@ static bool check_settings(const struct test *test)
         return check_request(test, last_fit);
     }
     check_request(test, first_unfit);
-    return complain("--set fits only %zu of the floor's %zu scenarios, but a "
+    return complain("--set fits only %zu of the %zu required scenarios, but a "
                     "test needs half of them",
                     n_fit, n_fit + n_unfit);
 }

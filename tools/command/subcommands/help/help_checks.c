@@ -70,7 +70,7 @@ static const struct help_line about_rules[] = {
            "--rules, or \"keeps_rules\": true in \"expect\", a run fails under "
            "the name of the first rule about safety that a node breaks, even "
            "if no property is violated. 'raftsim explain' also points out "
-           "breaches of the rules about availability."},
+           "broken rules about availability."},
     {NULL, "A rule is off for a node if raftsim cannot see whether the node "
            "keeps it. The properties are still checked. Each rule below names "
            "the reasons that turn it off, and 'raftsim run --rules' names the "
@@ -80,7 +80,7 @@ static const struct help_line about_rules[] = {
            "it reacts to. The rules about votes, logs, commits and snapshots "
            "are then checked by the states of all nodes: a step breaks one if "
            "no message of a correct node can have asked for its change. That "
-           "misses some breaches, such as a term that is ignored in a reply."},
+           "misses some mistakes, such as a term that is ignored in a reply."},
     {NULL, NULL},
 };
 
@@ -94,7 +94,7 @@ static void print_rule(const struct sim_rule *rule,
     for (size_t i = 0; i < SIM_RULE_MAX_CHECKS && rule->checks[i].how != NULL;
          i++) {
         sim_text_add(&text, "%s %s",
-                     i == 0 ? " In every run, a breach can fail as" : " or",
+                     i == 0 ? " In every run, breaking it can fail as" : " or",
                      sim_check_name(rule->checks[i].check));
     }
     sim_text_put(&text, rule->checks[0].how != NULL ? "." : "");

@@ -14,7 +14,7 @@ static const struct help_line description[] = {
     {NULL,
      "The same scenario and seed must have given the same result everywhere. "
      "If they did not, nothing is joined, and 'merge' says so and exits with "
-     "3, because a run that is not reproducible is a finding. Reports of other "
+     "3, because a run that is not reproducible is a failure. Reports of other "
      "scenarios, or of scenario files that changed in between, are rejected."},
     {NULL,
      "The reports of the shards of 'raftsim test' are joined to one verdict, "

@@ -112,8 +112,8 @@ static const struct help_line json[] = {
      "black box, whose counts of leaders, terms and commits are 0; progress "
      "and success if its client programs have shown neither"},
     {"rules_off", "each with name, kind and reason"},
-    {"breaches", "the first breach of up to eight safety rules: rule, time_us "
-                 "and node"},
+    {"breaches", "up to eight broken safety rules, each where it was first "
+                 "broken: rule, time_us and node"},
     {"violation", "headline is its first line, text the paragraph, and stall "
                   "no_leader, no_commit, follower_behind, never_caught_up, "
                   "no_write_served, old_leader or keeps_exiting"},

@@ -72,9 +72,10 @@ static const struct option_row options[] = {
      .value = "TIME",
      .type = &option_duration,
      .offset = offsetof(struct test, time_us),
-     .help = "Search and shrink for this much wall-clock time (default: 1m, or "
-             "as long as the floor needs; with --runs, no limit). The few "
-             "replays that explain a failure are made even if the time is up."},
+     .help =
+         "Search and shrink for this much wall-clock time (default: 1m, or "
+         "as long as the required runs need; with --runs, no limit). The few "
+         "replays that explain a failure are made even if the time is up."},
     {.name = "runs",
      .value = "N|required",
      .type = &runs_option_type,
@@ -91,10 +92,10 @@ static const struct option_row options[] = {
      .type = &start_from_type,
      .offset = offsetof(struct test, start),
      .choices = start_from_choices,
-     .help =
-         "After the floor, begin the swarms and churn at this seed, and the "
-         "composed runs at one that follows from it; 'git' derives it from the "
-         "hash of the checked-out commit. The other topics keep their seeds."},
+     .help = "After the required runs, begin the swarms and churn at this "
+             "seed, and the composed runs at one that follows from it; 'git' "
+             "derives it from the hash of the checked-out commit. The other "
+             "topics keep their seeds."},
     {.group = plan_rows, .offset = offsetof(struct test, workers)},
     {.group = reference_rows, .offset = offsetof(struct test, reference)},
     {.group = baseline_rows,
@@ -255,8 +256,9 @@ static void advise_on_time(const struct test *test)
         uint64_t needs_us = 2 * (wall_clock_us() - test->bar.started_us) *
                             test_required_of_shards(verdict) /
                             verdict->required_made;
-        complain("at this pace, --time %s should be enough for the floor",
-                 sim_duration((needs_us / 10000000 + 1) * 10000000).text);
+        complain(
+            "at this pace, --time %s should be enough for the required runs",
+            sim_duration((needs_us / 10000000 + 1) * 10000000).text);
     }
     if (program_is_type(test->type) &&
         !program_declared(test->type).stays_alive) {

@@ -24,14 +24,14 @@ static const struct help_line description[] = {
      "A pass says how many pairs it has reached, and which --runs tries them "
      "all. A failure of such a run names the faults that had struck. The "
      "scripts and the shipped swarms take turns with these runs."},
-    {NULL, "A pass needs the floor: a fixed set of runs with most topics on 3, "
-           "4 and 5 nodes. 'raftsim help --table test floor' lists it. Without "
-           "--time and --runs, the test takes as long as the floor needs, "
-           "unless it has failed already. If a budget ends first, the verdict "
-           "is UNDECIDED. --runs required makes the floor and no more."},
+    {NULL, "A pass needs the required runs: a fixed set with most topics on 3, "
+           "4 and 5 nodes. 'raftsim help verdict' lists them. Without --time "
+           "and --runs, the test takes as long as they need, unless it has "
+           "failed already. If a budget ends first, the verdict is UNDECIDED. "
+           "--runs required makes these runs and no more."},
     {NULL, "If a step breaks a rule about safety and nothing comes of it, the "
            "test follows it up: it attacks the cluster from that step on, to "
-           "turn the breach into a violation."},
+           "turn the broken rule into a violation."},
     {NULL, "Only properties, promises and rules are checked. Being slow or "
            "lacking a feature is not a failure."},
     {NULL,
@@ -101,8 +101,9 @@ static const struct help_line exit_status[] = {
     {"0", "Passed, possibly with deviations, known causes and allowed checks. "
           "A shard has "
           "passed its part only."},
-    {"1", "Unsafe, stalls or disobeys; with --rules, also deviates. Or "
-          "undecided: the budget ended before the floor or a follow-up."},
+    {"1",
+     "Unsafe, stalls or disobeys; with --rules, also deviates. Or "
+     "undecided: the budget ended before the required runs or a follow-up."},
     {"2", "Wrong usage, a file that cannot be read or written, or workers that "
           "refused their work."},
     {"3", "Broken, and nothing worse."},
@@ -209,7 +210,7 @@ static void print_attacks(FILE *out)
         const struct test_attack *attack = &test_attacks[i];
         fprintf(out, "| `%s` | %s | %s", attack->name,
                 attack->new_cluster_nodes > 0 ? "on a new cluster"
-                                              : "at the breach",
+                                              : "at the broken rule",
                 attack->rules[0] == NULL ? "all" : "");
         for (size_t k = 0;
              k < TEST_MAX_ATTACKED_RULES && attack->rules[k] != NULL; k++) {
