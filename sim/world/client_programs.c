@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "sim/base/numbers.h"
+#include "sim/base/versions.h"
 #include "sim/kernel/machine_numbers.h"
 #include "sim/world/cluster_internal.h"
 
@@ -11,10 +12,6 @@
  * kernel's alarm. Its `a` is SIM_NONE, unless a packet goes to that node. */
 #define EVENT_PACKET (UINT64_C(1) << 63) /* The rest is the packet's slot. */
 #define EVENT_WAKE (UINT64_C(1) << 62)   /* The rest is a machine's number. */
-
-/* Failures that this version of the machine has saved replay without the waits
- * for a success. */
-#define LAST_VERSION_WITHOUT_WAITS 6u
 
 struct client_machine {
     uint32_t number;  /* Its number among the kernels, after those of nodes. */
@@ -161,13 +158,12 @@ bool sim_client_programs_wrote(const struct sim_cluster *cluster,
 
 bool sim_client_programs_may_write(const struct sim_cluster *cluster)
 {
-    uint32_t version = cluster->scenario->machine_version;
     bool may = false;
     FOR_EACH_MACHINE (machine, cluster) {
         may |=
             is_running(machine) && (machine->has_pattern || machine->is_prompt);
     }
-    return may && (version == 0 || version > LAST_VERSION_WITHOUT_WAITS);
+    return may && sim_version_has(cluster->version, SIM_SINCE_CLIENT_WAITS);
 }
 
 bool sim_client_programs_were_refused(const struct sim_cluster *cluster,
@@ -285,7 +281,7 @@ static void start_process(struct sim_cluster *cluster,
         .incarnation = ++machine->incarnation,
         .first_members = &cluster->initial,
         .usual = &cluster->scenario->raft,
-        .machine_version = cluster->scenario->machine_version,
+        .machine_version = cluster->version,
         .image = &image,
         .kernel = machine->kernel,
         .served = &cluster->counts.served,

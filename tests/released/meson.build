@@ -51,3 +51,10 @@ test('released_files', cram, args: [transcripts, files('stored.t')],
   suite: 'released',
   timeout: 300,
 )
+
+test('released_versions', cram, args: [transcripts, files('versions.t')],
+  depends: command_needs,
+  env: transcript_environment,
+  suite: ['released', 'slower'],
+  timeout: 900,
+)

@@ -15,6 +15,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/versions.h"
 #include "tools/nodes/libraft.h"
 
 /* --- a step --------------------------------------------------------------- */
@@ -163,8 +164,9 @@ static struct sim_node *create(const struct sim_node_options *options,
 
 static bool start(struct libraft *self, uint32_t machine_version)
 {
-    self->imitates_version_6 = machine_version != 0 && machine_version <= 6;
-    if (!self->imitates_version_6) {
+    self->has_choices =
+        sim_version_has(machine_version, SIM_SINCE_LIBRAFT_CHOICES);
+    if (self->has_choices) {
         libraft_version_limit_inflight(self);
     }
     self->started = true;

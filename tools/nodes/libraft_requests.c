@@ -42,7 +42,7 @@ static void barrier_passed(struct raft_barrier *req, int status)
 static void maybe_add_barrier(struct libraft *self)
 {
     bool uses_barriers = (self->options.random_seed >> 32) % 2 == 0;
-    if (self->imitates_version_6 || !uses_barriers ||
+    if (!self->has_choices || !uses_barriers ||
         raft_last_index(&self->raft) % BARRIER_PERIOD != 0) {
         return;
     }

@@ -6,10 +6,12 @@
 
 #include "sim/base/json.h"
 #include "sim/base/memory.h"
+#include "sim/base/versions.h"
 #include "sim/node/traits.h"
 #include "sim/random/recording.h"
 #include "sim/run/recording_json.h"
 #include "sim/scenario/scenario.h"
+#include "sim/scenario/version.h"
 #include "tools/command/cli/file_kind.h"
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/quoting.h"
@@ -159,8 +161,7 @@ static void read_failure(struct sim_json *json, struct artifact *artifact)
         check != NULL && rule != NULL && error != NULL) {
         failure_read(&artifact->failure, what, check, kind, rule);
         failure_read_site(&artifact->failure, site);
-        /* Since this version, the check says how a program has failed. */
-        if (artifact->machine_version < 5) {
+        if (artifact->machine_version < SIM_SINCE_PROGRAM_CHECKS) {
             failure_read_old_message(&artifact->failure, text);
         }
         terminal_make_plain(artifact->failure.what, TERMINAL_ONE_LINE);
@@ -303,13 +304,6 @@ static void read_scenario(struct sim_json *json, const char *path,
     artifact->scenario = input_parse(path, text, size, &artifact->seed);
     if (artifact->scenario == NULL) {
         sim_json_refuse(json, value, "this scenario is not valid");
-    } else if (PROGRAM_DRAWS_AGAIN(artifact->machine_version)) {
-        artifact->scenario->machine_version =
-            (uint32_t)artifact->machine_version;
-    } else if (artifact->node != NULL && artifact->machine_version <= 6 &&
-               artifact->scenario->machine_version == 0) {
-        /* The shipped adapters were the same in all versions up to this. */
-        artifact->scenario->machine_version = 6;
     }
 }
 
@@ -445,8 +439,19 @@ enum exit_code artifact_load_node(struct artifact *artifact, const char *path,
 
     request->skip_start_check =
         artifact->failure.type == FAILURE_CONTRACT && artifact->steps <= 1;
-    return good ? run_request_load(request, artifact->node, path, line, type)
-                : EXIT_BAD_INPUT;
+    enum exit_code code =
+        good ? run_request_load(request, artifact->node, path, line, type)
+             : EXIT_BAD_INPUT;
+    if (code != EXIT_AS_EXPECTED) {
+        return code;
+    }
+
+    uint32_t version = sim_version_of_failure(artifact->scenario, *type,
+                                              artifact->machine_version);
+    if (version != 0) {
+        artifact->scenario->machine_version = version;
+    }
+    return code;
 }
 
 bool artifact_has_other_binary(const struct artifact *artifact,

@@ -131,7 +131,8 @@ void artifact_prepare_replay(const struct artifact *artifact,
 
 /* Loads the Raft for the failure at `path`, as run_request_load() does. If that
  * is its shipped server, whose file has changed since, a copy of the earlier
- * file becomes the node of both `artifact` and `request`. */
+ * file becomes the node of both `artifact` and `request`. The scenario gets the
+ * version of the machine on which that Raft has to repeat it. */
 enum exit_code artifact_load_node(struct artifact *artifact, const char *path,
                                   struct run_request *request,
                                   const struct command_line *line,

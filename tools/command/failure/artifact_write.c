@@ -13,18 +13,22 @@
 #include "sim/base/json_write.h"
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
+#include "sim/base/versions.h"
+#include "sim/node/traits.h"
 #include "sim/random/recording.h"
 #include "sim/run/recording_json.h"
 #include "sim/scenario/expand.h"
+#include "sim/scenario/scenario.h"
 #include "tools/command/cli/atomic_file.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/artifact.h"
-#include "tools/command/failure/machine.h"
+#include "tools/command/load/node.h"
 #include "tools/command/load/server_copy.h"
 #include "tools/command/program/notes.h"
+#include "tools/command/program/program.h"
 
 /* Longer decisions are left out. Those of a million steps take about 70 MiB. */
 #define MAX_DECISIONS_BYTES ((size_t)128 << 20)
@@ -246,7 +250,7 @@ static void put_header(struct sim_json_writer *writer, const char *file,
     if (!node_is_builtin(options->node)) {
         sim_json_put_text(writer, "node",
                           server->name != NULL ? server->name : options->node);
-        sim_json_put_number(writer, "machine_version", MACHINE_VERSION);
+        sim_json_put_number(writer, "machine_version", SIM_LATEST_VERSION);
         put_exemptions(writer, limits->node_type);
     }
     if (program_declared(limits->node_type).binary != NULL) {

@@ -1,5 +1,6 @@
 /* Writes the simulator's inputs as lines of JSON for a program, which may list
  * its abilities in a first "declaration". */
+#include "sim/base/versions.h"
 #include "sim/configuration.h"
 #include "sim/explain/blame.h"
 #include "sim/node/set_json.h"
@@ -185,10 +186,11 @@ static void put_declared(struct program_node *node,
     if (start->preempts_until_us > 0) {
         put_time(node, "preempts_until_us", start->preempts_until_us);
     }
-    if (PROGRAM_HAS_ONE_STREAM(start->machine_version)) {
+    if (!sim_version_has(start->machine_version, SIM_SINCE_GO_STREAMS)) {
         sim_json_put_bool(line, "one_stream", true);
     }
-    if (PROGRAM_DRAWS_AGAIN(start->machine_version)) {
+    if (!sim_version_has(start->machine_version,
+                         SIM_SINCE_FRESH_RANDOM_BYTES)) {
         sim_json_put_bool(line, "draws_again", true);
     }
     if (start->machine_version != 0) {

@@ -89,13 +89,6 @@ struct lines program_take_lines(const struct sim_node_type *type);
  * those of the protocol, or fewer if its kit says so. */
 uint32_t program_declarable(const struct sim_node_type *type);
 
-/* Whether the Go kit draws all random numbers from a single generator in this
- * `version` of the simulated machine, which a saved failure records. */
-#define PROGRAM_HAS_ONE_STREAM(version) ((version) == 3 || (version) == 4)
-
-/* Whether the native kit draws the random bytes again that formed its disks. */
-#define PROGRAM_DRAWS_AGAIN(version) ((version) >= 3 && (version) <= 5)
-
 /* Ends the processes that wait for another run. exit() does that, too. */
 void program_end_idle_processes(void);
 

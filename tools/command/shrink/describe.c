@@ -10,7 +10,7 @@
 
 #include "sim/node/traits.h"
 #include "sim/scenario/action_table.h"
-#include "tools/command/failure/machine.h"
+#include "sim/scenario/version.h"
 #include "tools/command/load/node.h"
 #include "tools/command/program/program.h"
 #include "tools/command/shrink/script.h"
@@ -314,12 +314,20 @@ static void drop_placeholders(cJSON *scenario)
     }
 }
 
-/* Returns whether it is an adapter whose runs depend on "machine_version". */
-static bool imitates_versions(const struct sim_node_type *type)
+/* Records the version on which the scenario has run, if that matters. */
+static void put_version(cJSON *scenario, const struct sim_node_type *type)
 {
-    return type != NULL && type->name != NULL &&
-           (strcmp(type->name, "etcd") == 0 ||
-            strcmp(type->name, "libraft") == 0);
+    uint64_t given = 0;
+    json_number(get(scenario, "machine_version"), &given);
+    const struct sim_scenario keys = {
+        .shrunk_with = cJSON_GetStringValue(get(scenario, "shrunk_with")),
+        .machine_version = (uint32_t)given};
+    uint32_t version = sim_version_to_record(&keys, type);
+
+    drop(scenario, "machine_version");
+    if (version != 0) {
+        cJSON_AddNumberToObject(scenario, "machine_version", version);
+    }
 }
 
 void shrink_describe(struct shrink *shrink, const char *file,
@@ -328,26 +336,10 @@ void shrink_describe(struct shrink *shrink, const char *file,
     const struct repro *result = &shrink->result;
     char *text = new_description(shrink, file, seed);
     put(result->scenario, "description", cJSON_CreateString(text));
-    bool was_shrunk = get(result->scenario, "shrunk_with") != NULL;
+    put_version(result->scenario, shrink->oracle.node_type);
     drop(result->scenario, "shrunk_with");
     if (!node_is_builtin(node)) {
         cJSON_AddStringToObject(result->scenario, "shrunk_with", node);
-    }
-    uint64_t version = 0;
-    json_number(get(result->scenario, "machine_version"), &version);
-    drop(result->scenario, "machine_version");
-    if (sim_traits_of(shrink->oracle.node_type).makes_calls) {
-        cJSON_AddNumberToObject(result->scenario, "machine_version",
-                                PROGRAM_HAS_ONE_STREAM(version) ? 4
-                                : version == 5 || version == 6
-                                    ? (double)version
-                                    : MACHINE_VERSION);
-    } else if (imitates_versions(shrink->oracle.node_type)) {
-        if (version == 0) { /* A shrunk file without a number has run as 6. */
-            version = was_shrunk ? 6 : MACHINE_VERSION;
-        }
-        cJSON_AddNumberToObject(result->scenario, "machine_version",
-                                (double)version);
     }
     drop(result->scenario, "seed");
     if (result->form != SHRINK_ANY_SEED) {

@@ -92,7 +92,7 @@ static const struct help_line start_keys[] = {
     {"one_stream", "`true` in older failures, for Go."},
     {"draws_again", "The same, for the native kit."},
     {"machine_version", "Number, in a saved failure or a shrunk scenario: the "
-                        "version that raftsim's own adapters imitate."},
+                        "earlier version that raftsim's own adapters imitate."},
     {"day_us", "Number, with `calls`: the time of day is `now_us` plus this, "
                "in microseconds since 1970. A later input has it again if a "
                "fault has changed it."},

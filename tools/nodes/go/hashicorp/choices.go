@@ -7,7 +7,7 @@ import (
 )
 
 // The version of the simulated machine from which the adapter makes choices, serves reads and lets
-// writes fail.
+// writes fail. It is HASHICORP_CHOICES of sim/base/versions.def.
 const choicesSince = 7
 
 // choices are the ways to use the library for which a scenario has no key. Each node draws its own.

@@ -178,7 +178,7 @@ void forming_restore(const char *folder)
     /* The same id means the same seed, which would repeat the disk's UUIDs. */
     size_t at = sim_min(sizeof machine.process, disk.size);
     if (memcmp(disk.bytes, &machine.process, at) == 0 &&
-        !incarnation.draws_again) {
+        machine_has(SIM_SINCE_FRESH_RANDOM_BYTES)) {
         machine.random.state = ~machine.random.state;
     }
     while (at < disk.size) {
@@ -267,11 +267,10 @@ static void write_scenario(const char *path)
                  "\"nodes\": %" PRIu32 ", \"duration\": \"%" PRIu64 "ms\", "
                  "\"raft\": {\"election_timeout\": \"%" PRIu64 "us\", "
                  "\"heartbeat_interval\": \"%" PRIu64 "us\"}, "
-                 "\"workload\": {\"clients\": 0}, %s"
+                 "\"workload\": {\"clients\": 0}, \"machine_version\": %u, "
                  "\"expect\": {\"progress_within\": \"never\"}}",
                  machine.nodes, (machine.nodes + 3) * turn_ms(), timeout_us,
-                 timeout_us / 4,
-                 machine.imitates_6 ? "\"machine_version\": 6, " : "");
+                 timeout_us / 4, machine.version);
     write_real(path, &text);
     bytes_free(&text);
 }

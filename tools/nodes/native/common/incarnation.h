@@ -15,7 +15,6 @@ struct incarnation {
     bool is_first;       /* The node has not run before. */
     bool is_removed;     /* Joining or maybe removed, says raftsim: may exit. */
     bool is_upgraded;    /* It runs the "upgrade" command of the settings. */
-    bool draws_again;    /* It repeats the random bytes of the forming run. */
     bool is_setup;       /* It runs their "setup" command, not the server. */
     bool has_exited;     /* The server has exited, and awaits its restart. */
 };

@@ -163,7 +163,7 @@ long files_inode(const struct description *file)
 static long stat_real(const struct file *file, struct stat *status)
 {
     long error = result_of(fstat(file->base.number, status));
-    if (error == 0 && !machine.imitates_6) {
+    if (error == 0 && machine_has(SIM_SINCE_HIDDEN_HOST)) {
         if (file->made_ns != 0) {
             status->st_mtim = clock_span_of(file->made_ns);
         }

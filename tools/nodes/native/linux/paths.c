@@ -85,9 +85,10 @@ static bool was_seen_real(const char *absolute)
 static bool stat_real(const struct resolved *resolved, struct stat *status)
 {
     char *real = paths_real(resolved->absolute);
-    bool is_there = real != NULL && stat(real, status) == 0 &&
-                    (S_ISREG(status->st_mode) || S_ISDIR(status->st_mode)) &&
-                    (machine.imitates_6 || !paths_leads_to_host(real));
+    bool is_there =
+        real != NULL && stat(real, status) == 0 &&
+        (S_ISREG(status->st_mode) || S_ISDIR(status->st_mode)) &&
+        (!machine_has(SIM_SINCE_HIDDEN_HOST) || !paths_leads_to_host(real));
     free(real);
     /* Other processes change a real folder. */
     if (is_there && S_ISDIR(status->st_mode)) {
@@ -98,7 +99,7 @@ static bool stat_real(const struct resolved *resolved, struct stat *status)
                                 .st_size = PAGE_BYTES,
                                 .st_blksize = PAGE_BYTES};
     }
-    if (is_there && !machine.imitates_6) {
+    if (is_there && machine_has(SIM_SINCE_HIDDEN_HOST)) {
         paths_hide_host(status);
     }
     if (is_there && S_ISREG(status->st_mode) &&
@@ -107,6 +108,37 @@ static bool stat_real(const struct resolved *resolved, struct stat *status)
                   strlen(resolved->absolute) + 1);
     }
     return is_there;
+}
+
+/* Returns whether a leading part of the path is a real or a synthetic file. */
+static bool is_below_file(const struct resolved *resolved)
+{
+    struct stat status;
+    char *real = paths_real(resolved->absolute);
+    bool is_below =
+        real != NULL && stat(real, &status) != 0 && errno == ENOTDIR;
+    free(real);
+
+    struct sim_text text = {0};
+    char *part = sim_strdup(resolved->absolute);
+    for (char *slash; !is_below && (slash = strrchr(part, '/')) != NULL;) {
+        *slash = '\0';
+        is_below = synthetic_file_text(part, &text);
+    }
+    free(part);
+    bytes_free(&text);
+    return is_below;
+}
+
+/* Returns -errno for a path that was found nowhere. In the first folder, a real
+ * file such as the program may have the name of a simulated folder, and so only
+ * counts for a path that `must_be_real`. */
+static long error_of_missing(const struct resolved *resolved, bool must_be_real)
+{
+    bool counts =
+        machine_has(SIM_SINCE_PATH_BELOW_FILE) &&
+        (must_be_real || !path_is_below(resolved->absolute, FIRST_FOLDER));
+    return counts && is_below_file(resolved) ? -ENOTDIR : -ENOENT;
 }
 
 /* Ends the run if the program changes a real file that it has seen. The file
@@ -177,7 +209,7 @@ static long open_host_or_synthetic(const struct resolved *resolved, int flags)
     int real = synthetic_memfd(resolved);
     uint64_t made_ns = real >= 0 ? machine.now_ns + machine.day_ns : 0;
     if (real < 0 && !stat_real(resolved, &status)) {
-        return -ENOENT;
+        return error_of_missing(resolved, false);
     }
     if ((flags & O_ACCMODE) != O_RDONLY) {
         fail_if_real_file(resolved);
@@ -290,7 +322,10 @@ static long stat_path(const struct resolved *resolved, struct stat *status)
                                 .st_size = lseek(real, 0, SEEK_END)};
         return close(real);
     }
-    return error == -ENOENT && stat_real(resolved, status) ? 0 : error;
+    if (error != -ENOENT) {
+        return error;
+    }
+    return stat_real(resolved, status) ? 0 : error_of_missing(resolved, false);
 }
 
 long paths_find_executable(const char *path, char **real)
@@ -298,15 +333,23 @@ long paths_find_executable(const char *path, char **real)
     struct resolved resolved;
     struct stat status;
     long error = resolve(AT_FDCWD, path, &resolved);
-    if (error == 0 && !is_system_path(&resolved) &&
-        files_stat(resolved.folder, resolved.name, &status) == 0 &&
-        S_ISREG(status.st_mode)) {
+    if (error != 0) {
+        return error;
+    }
+
+    error = is_system_path(&resolved)
+                ? -ENOENT
+                : files_stat(resolved.folder, resolved.name, &status);
+    if (error == -ENOTDIR && machine_has(SIM_SINCE_PATH_BELOW_FILE)) {
+        return error;
+    }
+    if (error == 0 && S_ISREG(status.st_mode)) {
         kit_refuse("execve() of %s, which is on the simulated disk. For a "
                    "script, name its interpreter first",
                    path);
     }
-    if (error != 0 || !stat_real(&resolved, &status)) {
-        return error != 0 ? error : -ENOENT;
+    if (!stat_real(&resolved, &status)) {
+        return error_of_missing(&resolved, true);
     }
     if (!S_ISREG(status.st_mode) || (status.st_mode & 0111) == 0) {
         return -EACCES;
@@ -356,7 +399,7 @@ SYSCALL_RETURNS(inotify_rm_watch, 0);
 static size_t read_own_path(char *target, size_t room)
 {
     size_t size = strlen(machine.program_path);
-    size_t whole = machine.is_go && !machine.imitates_6
+    size_t whole = machine.is_go && machine_has(SIM_SINCE_GO_PATH_LENGTH)
                        ? sim_max(size, GO_PATH_BYTES)
                        : size;
     size_t n_slashes = sim_min(whole - size, room);
@@ -371,10 +414,23 @@ SYSCALL(readlinkat, int folder, const char *path, char *target, int room)
     struct resolved resolved;
     struct stat status;
     long error = room <= 0 ? -EINVAL : resolve(folder, path, &resolved);
-    if (error == 0 && strcmp(resolved.absolute, "/proc/self/exe") == 0) {
+    if (error != 0) {
+        return error;
+    }
+    if (strcmp(resolved.absolute, "/proc/self/exe") == 0) {
         return (long)read_own_path(target, (size_t)room);
     }
-    error = error != 0 ? error : stat_path(&resolved, &status);
+
+    /* Without this link, ICU opens the file of every time zone, as in Node.js
+     * after each start. Other libraries take the missing file for UTC. */
+    error = stat_path(&resolved, &status);
+    if (error == -ENOENT && strcmp(resolved.absolute, "/etc/localtime") == 0 &&
+        machine_has(SIM_SINCE_TIME_ZONE_LINK)) {
+        static const char zone[] = "/usr/share/zoneinfo/UTC";
+        size_t size = sim_min(sizeof zone - 1, (size_t)room);
+        memcpy(target, zone, size);
+        return (long)size;
+    }
     return error != 0 ? error : -EINVAL;
 }
 

@@ -4,6 +4,7 @@
 #include <stdint.h>
 
 #include "tools/nodes/native/linux/clock.h"
+#include "tools/nodes/native/linux/process.h"
 #include "tools/nodes/native/linux/threads.h"
 
 #define N_SIGNALS 65
@@ -59,15 +60,43 @@ static bool blocks(const struct thread *thread, int signal)
     return (thread->blocked_signals & bit_of(signal)) != 0;
 }
 
-/* Removes and returns a signal of the set that is pending for this thread, or
- * else for the process. Returns 0 if there is none. */
-static int take_pending(uint64_t set)
+static siginfo_t info_of(int signal, int code)
 {
-    uint64_t *pending = (current->pending_signals & set) != 0
-                            ? &current->pending_signals
-                            : &shared_signals;
+    siginfo_t info = {
+        .si_signo = signal, .si_code = SI_TKILL, .si_pid = machine.process};
+    if (machine_has(SIM_SINCE_SIGNAL_SENDER)) {
+        info.si_code = code;
+        info.si_uid = PROCESS_USER;
+    }
+    return info;
+}
+
+/* A signal that is pending already keeps its first code. */
+static void add_pending(struct thread *thread, int signal, int code)
+{
+    uint64_t added = bit_of(signal) & ~thread->pending_signals;
+    thread->pending_signals |= added;
+    thread->tkill_signals &= ~added;
+    thread->tkill_signals |= code == SI_TKILL ? added : 0;
+}
+
+/* Removes and returns a signal of the set that is pending for this thread, or
+ * else for the process, and describes it in `info` unless that is NULL. Returns
+ * 0 if there is none. */
+static int take_pending(uint64_t set, siginfo_t *info)
+{
+    bool is_own = (current->pending_signals & set) != 0;
+    uint64_t *pending = is_own ? &current->pending_signals : &shared_signals;
     int signal = __builtin_ffsll((long long)(*pending & set));
-    *pending &= signal != 0 ? ~bit_of(signal) : UINT64_MAX;
+    if (signal == 0) {
+        return 0;
+    }
+
+    *pending &= ~bit_of(signal);
+    bool is_tkill = is_own && (current->tkill_signals & bit_of(signal)) != 0;
+    if (info != NULL) {
+        *info = info_of(signal, is_tkill ? SI_TKILL : SI_USER);
+    }
     return signal;
 }
 
@@ -77,12 +106,6 @@ static bool is_ignored(int signal)
     bool is_harmless = signal == SIGCHLD || signal == SIGCONT ||
                        signal == SIGURG || signal == SIGWINCH;
     return handler == IGNORED || (handler == BY_DEFAULT && is_harmless);
-}
-
-static siginfo_t info_of(int signal)
-{
-    return (siginfo_t){
-        .si_signo = signal, .si_code = SI_TKILL, .si_pid = machine.process};
 }
 
 /* Runs the handler with the mask that sigaction(2) describes. */
@@ -97,11 +120,11 @@ static void deliver(siginfo_t *info, ucontext_t *context)
     current->blocked_signals = old_mask;
 }
 
-void signals_raise(int signal)
+void signals_raise(int signal, int code)
 {
-    siginfo_t info = info_of(signal);
-    if (!machine.imitates_6 || blocks(current, signal)) {
-        current->pending_signals |= bit_of(signal);
+    siginfo_t info = info_of(signal, code);
+    if (machine_has(SIM_SINCE_SIGNAL_DELIVERY) || blocks(current, signal)) {
+        add_pending(current, signal, code);
     } else if (!is_ignored(signal)) {
         run_handler(&info, current->context);
     }
@@ -112,9 +135,9 @@ void signals_deliver_due(void)
     if (current->must_end) {
         threads_end();
     }
-    for (int signal; (signal = take_pending(~current->blocked_signals)) != 0;) {
-        siginfo_t info = info_of(signal);
-        if (!is_ignored(signal)) {
+    siginfo_t info;
+    while (take_pending(~current->blocked_signals, &info) != 0) {
+        if (!is_ignored(info.si_signo)) {
             deliver(&info, current->context);
         }
     }
@@ -122,7 +145,7 @@ void signals_deliver_due(void)
 
 void signals_deliver_fault(siginfo_t *info, ucontext_t *context)
 {
-    if (machine.imitates_6) {
+    if (!machine_has(SIM_SINCE_SIGNAL_DELIVERY)) {
         run_handler(info, context);
         return;
     }
@@ -204,10 +227,9 @@ void signals_make_call(int number, const union argument *a,
     signals_deliver_due();
 }
 
-SYSCALL(tgkill, int process, int thread, int signal)
+static long send_to_thread(int thread, int signal, int code)
 {
     struct thread *target = threads_find(thread);
-    (void)process;
     if (target == NULL || signal < 0 || signal >= N_SIGNALS) {
         return target == NULL ? -ESRCH : -EINVAL;
     }
@@ -221,9 +243,9 @@ SYSCALL(tgkill, int process, int thread, int signal)
     /* With SIGURG, Go asks another thread to yield. That thread is in a call,
      * and finds the same request when it next enters a function. */
     if (target == current) {
-        signals_raise(signal);
+        signals_raise(signal, code);
     } else if (signal != SIGURG || !machine.is_go) {
-        target->pending_signals |= bit_of(signal);
+        add_pending(target, signal, code);
         if (target->wait == WAITS_FOR_SIGNAL ||
             (threads_due_signals(target) != 0 && target->wait != IS_PAUSED)) {
             target->wait = RUNS;
@@ -233,15 +255,22 @@ SYSCALL(tgkill, int process, int thread, int signal)
     return 0;
 }
 
+SYSCALL(tgkill, int process, int thread, int signal)
+{
+    (void)process;
+    return send_to_thread(thread, signal, SI_TKILL);
+}
+
 /* Returns the thread that gets a signal for the process, or NULL if all block
  * it. Linux prefers the main thread. A signal without a handler ends all
  * threads at once, so the sender takes it before it can go on. */
 static const struct thread *find_receiver(int signal)
 {
     bool has_handler = actions[signal].handler.number > IGNORED;
-    const struct thread *thread = has_handler && !machine.imitates_6
-                                      ? threads_find(machine.process)
-                                      : current;
+    const struct thread *thread =
+        has_handler && machine_has(SIM_SINCE_SIGNAL_DELIVERY)
+            ? threads_find(machine.process)
+            : current;
     if (thread != NULL && !blocks(thread, signal)) {
         return thread;
     }
@@ -263,7 +292,7 @@ SYSCALL(kill, int process, int signal)
     }
     const struct thread *receiver = find_receiver(signal);
     if (receiver != NULL) {
-        return call_tgkill(process, receiver->id, signal);
+        return send_to_thread(receiver->id, signal, SI_USER);
     }
     shared_signals |= bit_of(signal);
     threads_wake(WAITS_FOR_SIGNAL);
@@ -291,7 +320,8 @@ SYSCALL(rt_sigaction, int signal, const struct action *wanted,
         actions[signal] = *wanted;
         actions[signal].mask &= ~(bit_of(SIGKILL) | bit_of(SIGSTOP));
     }
-    if (wanted != NULL && is_ignored(signal) && !machine.imitates_6) {
+    if (wanted != NULL && is_ignored(signal) &&
+        machine_has(SIM_SINCE_SIGNAL_DELIVERY)) {
         discard_pending(signal);
     }
     if (old != NULL) {
@@ -367,9 +397,6 @@ SYSCALL(rt_sigtimedwait, const uint64_t *set, siginfo_t *info,
     while (((current->pending_signals | shared_signals) & *set) == 0 &&
            threads_wait(WAITS_FOR_SIGNAL, until_ns)) {
     }
-    int signal = take_pending(*set);
-    if (signal != 0 && info != NULL) {
-        *info = info_of(signal);
-    }
+    int signal = take_pending(*set, info);
     return signal != 0 ? signal : threads_signalled_or(-EAGAIN, false);
 }

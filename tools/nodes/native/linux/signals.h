@@ -7,8 +7,9 @@
 #include "tools/nodes/native/linux/syscalls.h"
 
 /* Makes a signal pending for the current thread, which may block or ignore it.
- * Its handler runs when the thread's system call ends. */
-void signals_raise(int signal);
+ * Its handler runs when the thread's system call ends. `code` is SI_USER or
+ * SI_TKILL. */
+void signals_raise(int signal, int code);
 
 /* Runs the program's handler for the fault in `info`, or ends the program if it
  * has none or blocks the signal. `context` has the interrupted registers. */

@@ -125,7 +125,7 @@ static long try_send(struct description *base, void *argument)
     long result = write_to_kernel(socket, transfer, to);
     if (result == -EPIPE && socket->type != SOCK_DGRAM && !socket->is_of_kit &&
         (transfer->flags & MSG_NOSIGNAL) == 0 && transfer->done == 0) {
-        signals_raise(SIGPIPE);
+        signals_raise(SIGPIPE, SI_USER);
     }
     if (result < 0) {
         return result;

@@ -67,7 +67,7 @@ static void yield(ucontext_t *context)
     threads_poll();
     threads_yield();
     if (machine.is_go) { /* Its monitor's request to preempt was dropped. */
-        signals_raise(SIGURG);
+        signals_raise(SIGURG, SI_TKILL);
     }
     signals_deliver_due();
     spin.n_ticks = 0;

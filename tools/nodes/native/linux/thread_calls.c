@@ -104,7 +104,7 @@ static char **copy_list(char *const *list)
 SYSCALL(execve, const char *path, char *const *arguments,
         char *const *environment)
 {
-    if (machine.is_go && machine.imitates_6) {
+    if (machine.is_go && !machine_has(SIM_SINCE_GO_EXECVE)) {
         return process_unsupported("child processes", EAGAIN);
     }
     char *real = NULL;

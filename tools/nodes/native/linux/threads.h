@@ -37,10 +37,11 @@ struct thread {
     uintptr_t tls;       /* its register FS */
     ucontext_t *context; /* registers at its current system call */
     uint64_t blocked_signals, pending_signals; /* masks, as in sigset_t */
-    unsigned n_handlers;   /* Depth of nested signal handlers. */
-    ucontext_t *signalled; /* Registers before the outermost handler ran. */
-    stack_t signal_stack;  /* from sigaltstack(); its size is 0 without one */
-    char name[16];         /* from prctl(PR_SET_NAME) */
+    uint64_t tkill_signals; /* which pending ones have come from tgkill() */
+    unsigned n_handlers;    /* Depth of nested signal handlers. */
+    ucontext_t *signalled;  /* Registers before the outermost handler ran. */
+    stack_t signal_stack;   /* from sigaltstack(); its size is 0 without one */
+    char name[16];          /* from prctl(PR_SET_NAME) */
     int *clear_tid; /* zeroed and woken as a futex when the thread ends */
     bool must_end;  /* Another thread has called execve(). */
 
