@@ -11,7 +11,7 @@ REFUSED = "refused"
 LARGE_FILES = ("A file cannot grow beyond 256 MiB: `EFBIG`. A hole before data takes "
                "raftsim's memory.")
 HEAD = """\
-[Probes](../../tests/probes/table.txt) compare each kit with Linux. The last column says
+[Tests](../../tests/probes/table.txt) compare each kit with Linux. The last column says
 what a difference can do. An *accusation* means that correct code may fail, a *miss* that
 wrong code may pass, and a *refusal* that raftsim does not run such code.
 
@@ -50,8 +50,9 @@ DIFFERENCES = [
     Difference(NATIVE, ACCUSATION, LARGE_FILES, {"missing_large_files": "'EFBIG'"}),
     Difference(ALL, REFUSAL, "The files of a node can hold 512 MiB of data together, "
                "although `statfs` reports more."),
-    Difference(ALL, MISS, "Synced data never changes, reads never fail, and a sector "
-               "that is overwritten is never torn."),
+    Difference(ALL, MISS, "Synced data changes only if a scenario's fault damages it, "
+               "as `corrupt` does. Reads never fail, and a sector that is overwritten "
+               "is never torn."),
     Difference(ALL, MISS, "After a failed `fsync`, the unwritten data vanishes when the "
                "process ends. Linux may keep it in the page cache, so that the next "
                "process reads it, and a later power failure loses it."),
