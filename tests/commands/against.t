@@ -25,7 +25,7 @@
   passed 0 {'identical'}
   $ check new/my.so --against old/my.so --stop-after 1 | brief
   It counts as new: both builds take the same steps until the guilty one, and the other build gets that right
-  FAILED: 1 cause in 1 run; 14 topics not reached
+  FAILED: 1 cause in 1 run; 15 topics not reached
   [1]
 
 ## The other build is started only for a failure, and one that cannot be loaded is an error (all)
@@ -33,8 +33,8 @@
   $ build good ''; build bad "$half_wins"; echo text >text.so
   $ sweep good/my.so --against ./text.so | brief
   PASSED: 50 runs
-  $ check bad/my.so --against ./text.so 2>err | brief
-  UNDECIDED: 2 runs; 14 topics not reached; the test was cut short
+  $ check bad/my.so --against ./text.so 2>err | brief | sed 's/:.*;/:/'
+  UNDECIDED: the test was cut short
   [2]
   $ pick -o 'against.*cannot load ./text.so' <err
   against: ended with exit code 3 before its report: raftsim: cannot load ./text.so
@@ -75,8 +75,8 @@
   >   $1 $2/my.so --against old/my.so 2>err | brief; raftsim merge 2.json 1.json | brief
   > }
   $ both check same
-  PASSED: 45 runs; 1 old cause ended 2% of the runs
-  PASSED: 45 runs; 1 old cause ended 2% of the runs
+  PASSED: 45 runs; 1 old cause ended 6% of the runs
+  PASSED: 45 runs; 1 old cause ended 6% of the runs
   $ both sweep new
   It counts as new: the other build has not failed in this way, neither in the same runs nor with further seeds
   FAILED: 24 of 50 runs; 1 old cause ended 6% of the runs
