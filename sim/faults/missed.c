@@ -7,13 +7,13 @@
 #include "sim/base/memory.h"
 #include "sim/faults/faults_internal.h"
 
-/* Returns an event's reach: the log index or term that it got to, or 0. */
+/* Returns an event's reach: the index, sync or term that it got to, or 0. */
 static uint64_t reach_of(enum sim_event_kind kind, uint64_t term,
                          uint64_t index)
 {
-    return kind == SIM_EVENT_COMMITTED || kind == SIM_EVENT_STORED ? index
-           : kind == SIM_EVENT_TERM                                ? term
-                                                                   : 0;
+    bool has_index = kind == SIM_EVENT_COMMITTED || kind == SIM_EVENT_STORED ||
+                     kind == SIM_EVENT_SYNCING;
+    return has_index ? index : kind == SIM_EVENT_TERM ? term : 0;
 }
 
 static struct sim_trigger without_reach(const struct sim_trigger *trigger)

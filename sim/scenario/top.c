@@ -327,6 +327,9 @@ static const struct sim_key top_keys[] = {
      .text = "With `true`, each seed [composes](scenarios.md#composed-faults) "
              "the whole scenario for the node. The file then has no other key "
              "that changes a run."},
+    {"compose_quiet", &compose, .default_text = "`false`",
+     .text = "The same for [quiet runs](scenarios.md#quiet-runs), in which the "
+             "cluster has to depend on one node."},
     {"seed", &seed, AT(seed), AT(has_seed), .default_value = 1,
      .text = "The seed of everything random in the run: a number up to 2^53 - "
              "1, or a string with up to 64 bits, such as "

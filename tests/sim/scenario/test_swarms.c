@@ -31,6 +31,7 @@ static const struct exemption {
     {"shrunk_with", "It tells where a file is from."},
     {"needs_timing", "It describes the run of a shrunk file."},
     {"other_rafts", "It does not change a run of raft/."},
+    {"compose_quiet", "The command replaces such a file by a scenario."},
     {"compose", "The command replaces such a file by a scenario."},
     {"continue_after", "It is for a Raft with a known defect."},
     {"continue_at", "It is for a Raft with a known defect."},
@@ -45,6 +46,8 @@ static const struct exemption {
     {"network.messages", "It is how `shrink` writes down what `drop`, `delay` "
                          "and `duplicate` drew."},
     {"nemeses.draws_as", "It is how `shrink` keeps what a nemesis drew."},
+    {"nemeses.when.syncing", "The quiet runs have it."},
+    {"nemeses.when.number", "The quiet runs have it."},
     {"nemeses.once", "The composed scenarios draw it."},
     {"faults.to_campaign", "It is for scripts with a call that has to last."},
     {"disk.fsync_lies", BEYOND_RAFT},

@@ -5,6 +5,8 @@ command_sources += files(
   'draw.c',
   'nemeses.c',
   'parts.c',
+  'quiet.c',
+  'quiet_tables.c',
   'script.c',
   'tables.c',
 )

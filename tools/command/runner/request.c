@@ -23,6 +23,7 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/cli/text_file.h"
 #include "tools/command/compose/compose.h"
+#include "tools/command/compose/quiet.h"
 #include "tools/command/guard/guard.h"
 #include "tools/command/load/node.h"
 #include "tools/command/process/child.h"
@@ -473,22 +474,26 @@ static bool can_set(const struct run_request *request)
     return true;
 }
 
-/* Returns whether the text asks for a composed scenario, and for nothing else.
- */
-static bool asks_to_compose(const char *bytes, size_t size)
+enum composer { NO_COMPOSER, BUSY_COMPOSER, QUIET_COMPOSER };
+
+/* Returns the composer that the text asks for, if it asks for nothing else. */
+static enum composer composer_of(const char *bytes, size_t size)
 {
     static const char *const idle[] = {"$schema", "description", "comment",
                                        "name", "title"};
     cJSON *tree =
-        strstr(bytes, "\"compose\"") != NULL ? json_parse(bytes, size) : NULL;
+        strstr(bytes, "\"compose") != NULL ? json_parse(bytes, size) : NULL;
     int n_keys = 1;
     for (size_t i = 0; i < sizeof idle / sizeof *idle; i++) {
         n_keys += json_member(tree, idle[i]) != NULL;
     }
-    bool asks = cJSON_IsTrue(json_member(tree, "compose")) &&
-                cJSON_GetArraySize(tree) == n_keys;
+    enum composer composer =
+        cJSON_GetArraySize(tree) != n_keys                 ? NO_COMPOSER
+        : cJSON_IsTrue(json_member(tree, "compose"))       ? BUSY_COMPOSER
+        : cJSON_IsTrue(json_member(tree, "compose_quiet")) ? QUIET_COMPOSER
+                                                           : NO_COMPOSER;
     cJSON_Delete(tree);
-    return asks;
+    return composer;
 }
 
 bool run_request_composes(const char *path)
@@ -501,7 +506,7 @@ bool run_request_composes(const char *path)
                           file.st_size > INPUT_SCENARIO_MIB << 20
                       ? NULL
                       : text_file_read(path, &size);
-    bool composes = bytes != NULL && asks_to_compose(bytes, size);
+    bool composes = bytes != NULL && composer_of(bytes, size) != NO_COMPOSER;
     free(bytes);
     return composes;
 }
@@ -534,7 +539,8 @@ static bool keeps_seed(const struct run_request *request)
     return true;
 }
 
-static char *compose(const struct run_request *request, size_t *size)
+static char *compose(const struct run_request *request, enum composer composer,
+                     size_t *size)
 {
     const struct sim_node_type *type = request->type;
     /* A command that runs no node gets every row. */
@@ -542,7 +548,8 @@ static char *compose(const struct run_request *request, size_t *size)
     uint64_t seed = request->seed.given    ? request->seed.value
                     : request->seeds.given ? request->seeds.range.first
                                            : 1;
-    char *text = compose_scenario(support, seed);
+    char *text = composer == QUIET_COMPOSER ? quiet_scenario(support, seed)
+                                            : compose_scenario(support, seed);
     *size = strlen(text);
     return text;
 }
@@ -574,12 +581,13 @@ char *run_request_edit(const struct run_request *request, const char *path,
         return NULL;
     }
     /* A stream cannot be read again for the next seed. */
-    if (asks_to_compose(bytes, *size) && !scenario_files_is_stream(path)) {
+    enum composer composer = composer_of(bytes, *size);
+    if (composer != NO_COMPOSER && !scenario_files_is_stream(path)) {
         free(bytes);
         if (!keeps_seed(request)) {
             return NULL;
         }
-        bytes = compose(request, size);
+        bytes = compose(request, composer, size);
     }
     bytes = other_rafts_apply(request->portable ? NULL : request->type,
                               &request->set, path, bytes, size);
