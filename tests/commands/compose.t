@@ -93,26 +93,26 @@ A file with "compose" is another scenario for each seed.
 
   $ tick='--node ../build/tests/tick.so'
   $ raftsim test $tick --runs required -v 2>/dev/null | unwrap | pick -o 'The search.*conditions.'
-  The search reached 20 of 121 pairs of fault kinds; --runs 279 tries them all. It met 113 of 461 pairs of conditions.
+  The search reached 16 of 121 pairs of fault kinds; --runs 405 tries them all. It met 93 of 461 pairs of conditions.
 
 A composed run counts even if no fault could stay at its end.
 
   $ raftsim test $tick --runs 45 --set network.drop=1% -qv | pick '^composed'
-  composed passed 10 runs
+  composed passed 8 runs
 
 ## A failure names the faults that had struck, and is saved with the scenario of its seed (all)
 
-  $ mutant=../build/tests/mutants/raftsim-snapshot-term-unchecked; [ -x $mutant ] || exit 80
-  $ $mutant test --runs 30 --stop-after 1 --no-shrink -j 1 --node builtin --json v.json >out
+  $ mutant=../build/tests/mutants/raftsim-read-before-noop; [ -x $mutant ] || exit 80
+  $ $mutant test --runs 60 --stop-after 1 --no-shrink -j 1 --node builtin --json v.json >out
   [1]
   $ pick '^(Faults|Repeat):' <out | sed "s#$mutant#raftsim#"
-  Faults: growing delay to the leader, then cut from the leader, then removal of the leader; meanwhile snapshot of that node at votes
-  Repeat: raftsim run test/composed --seed 4 --portable
+  Faults: transfer, then transfer, then growing delay between the leader and a follower, then crash of a follower, then crash of all, then all heals; meanwhile crash of a follower at transfers, isolation of the leader at transfers
+  Repeat: raftsim run test/composed --seed 5 --portable
   $ $mutant replay raftsim-failures | pick -o 'STILL FAILING' | uniq
   STILL FAILING
   [1]
   $ raftsim merge v.json | pick -o '^Faults: [a-z]*'
-  Faults: growing
+  Faults: transfer
   [1]
 
 ## A Raft without a no-op gets a snapshot of a new term while its old leader is cut off (all)

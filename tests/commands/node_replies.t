@@ -146,8 +146,10 @@ So is one whose end is not recognised.
 
 ## A test keeps to the file's size of cluster, and counts the reads that fit no pattern (all)
 
+The second run has many reads.
+
   $ native "$lines" '' '' 'no such key\n'
-  $ raftsim test --node mine.json --runs 1 -j 1 --set workload.keys=8 -v --json report.json 2>&1 | unwrap | pick -o 'Not checked: [1-9][^.]*' | sed 's/[0-9][0-9]*/N/'
+  $ raftsim test --node mine.json --runs 2 --shard 2/2 -j 1 --set workload.keys=8 -v --json report.json 2>&1 | unwrap | pick -o 'Not checked: [1-9][^.]*' | sed 's/[0-9][0-9]*/N/'
   Not checked: N reads whose reply fit no pattern, such as an error
   [1]
   $ grep -c '"uninterpreted_reads"' report.json

@@ -69,11 +69,12 @@ If raftsim is the storage, the checksums are its own.
 ## The test leaves out the scenarios that a setting does not fit, and names them (all)
 
   $ raftsim test -qv --node builtin --runs 100 --set nodes=3 --json r.json >out; pick 'not tested|^churn' <out; sed -n '/^All scen/,$p' out | unwrap
-  churn passed 14 runs (without a scenario that --set does not
+  churn passed 11 runs (without a scenario that --set does not
   single-node not tested --set does not fit its scenarios
   witnesses not tested --set does not fit its scenarios
   priorities not tested --set does not fit its scenarios
-  All scenarios were changed by --set nodes=3, except those that it does not fit, which were left out: churn-members, second-vote, leads-again, figure-8-on-five, single-node, snapshot-over-conflict, learner-returns, refused-requests, joint-minority, witnesses, priorities, swarm, swarm-hosts, swarm-leases, swarm-long PASSED: 100 runs; 15 scenarios left out by --set (raftsim's built-in library)
+  quiet not tested --set does not fit its scenarios
+  All scenarios were changed by --set nodes=3, except those that it does not fit, which were left out: churn-members, second-vote, leads-again, figure-8-on-five, single-node, snapshot-over-conflict, learner-returns, refused-requests, joint-minority, witnesses, priorities, quiet, swarm, swarm-hosts, swarm-leases, swarm-long PASSED: 100 runs; 16 scenarios left out by --set (raftsim's built-in library)
   $ raftsim merge -v r.json | cmp - out
   $ raftsim test -qv --runs 1 --set raft.pre_vote=false | pick '^pre-vote'
   pre-vote not tested --set does not fit its scenarios

@@ -22,14 +22,14 @@ The lines of causes, without the numbers that depend on the swarms.
   $ raftsim test -qv --runs 140 | sed '/^property /,/^$/d'
   raftsim test (raftsim's built-in library)
   
-  churn             passed      18 runs
+  churn             passed      11 runs
   minority-down     passed      4 runs
-  minority-cut-off  passed      4 runs
+  minority-cut-off  passed      2 runs
   minority-slow     passed      2 runs
-  catch-up          passed      8 runs
+  catch-up          passed      5 runs
   elections         passed      2 runs
   replication       passed      1 run
-  partitions        passed      2 runs
+  partitions        passed      3 runs
   figure-8          passed      2 runs
   crashes           passed      1 run
   disks             passed      1 run
@@ -39,21 +39,22 @@ The lines of causes, without the numbers that depend on the swarms.
   check-quorum      passed      3 runs
   snapshots         passed      3 runs
   sessions          passed      3 runs
-  reads             passed      1 run
+  reads             passed      2 runs
   leases            passed      3 runs
   transfers         passed      2 runs
-  members           passed      6 runs
+  members           passed      5 runs
   joint-consensus   passed      6 runs
   witnesses         passed      3 runs
   priorities        passed      3 runs
   back-pressure     passed      3 runs
   little-memory     passed      3 runs
   size              passed      3 runs
-  composed          passed      18 runs
-  swarms            passed      30 runs
+  composed          passed      13 runs
+  quiet             passed      14 runs
+  swarms            passed      32 runs
   
-  The search reached 31 of 225 pairs of fault kinds; --runs 814 tries them all. It
-  met 187 of 973 pairs of conditions.
+  The search reached 24 of 225 pairs of fault kinds; --runs 958 tries them all. It
+  met 137 of 973 pairs of conditions.
   PASSED: 140 runs (raftsim's built-in library)
   $ ls
 
@@ -80,11 +81,13 @@ The lines of causes, without the numbers that depend on the swarms.
   installed-state.json nodes:3
   joint-minority.json nodes:4 nodes:5
   large-values.json nodes:3
+  late-replies.json nodes:3
   leads-again.json nodes:5
   learner-returns.json nodes:4
   long-logs.json nodes:3
   lost-change.json nodes:3
   probe.json nodes:5
+  quiet.json nodes:3
   recovered-state.json nodes:3
   recoveries.json nodes:5 nodes:3
   refused-requests.json nodes:4
@@ -106,10 +109,10 @@ The lines of causes, without the numbers that depend on the swarms.
 
   $ for node in $tick builtin; do raftsim test --node $node --runs 1 --json - 2>/dev/null | pick -o '"floor":\{[^}]*'; done
   "floor":{"runs":45,"made":1
-  "floor":{"runs":110,"made":1
+  "floor":{"runs":108,"made":1
   [1]
   $ unwrap <../tools/manual/verdict.md | pick -o 'That is [0-9]+ runs for a Raft without features, and [0-9]+'
-  That is 45 runs for a Raft without features, and 110
+  That is 45 runs for a Raft without features, and 108
 
 ## A budget that ends before the floor is no pass, and its advice works (all)
 
@@ -142,7 +145,7 @@ The lines of causes, without the numbers that depend on the swarms.
   $ sed 's/"stays_alive": True/&, "min_nodes": 3, "max_nodes": 3/' ../tools/nodes/template.py >three.py
   $ check --node "$python three.py" --runs 1 --json three.json | pick -o '^single-node.*|A pass needs [0-9]+ runs'
   single-node not tested the node does not run in a cluster of that size
-  A pass needs 41 runs
+  A pass needs 40 runs
   [1]
   $ members second-vote swarm-joiners <three.json
   "second-vote":"cluster_size"
@@ -159,15 +162,14 @@ The lines of causes, without the numbers that depend on the swarms.
 
 ## Runs in which no fault could stay are counted, and --set may name nodes (all)
 
-  $ check --node $tick --runs 15 --set network.drop=1% --set 'disk.by_node=[{nodes:3,fsync:1ms}]' --json 1.json | pick '^minority-down|^UNDECIDED'
-  minority-down not tested no fault could stay in any of its 2 runs
-  UNDECIDED: 15 runs; fault tolerance was not tested
+  $ check --node $tick --runs 44 --set network.drop=1% --set 'disk.by_node=[{nodes:3,fsync:1ms}]' --json 1.json | pick '^minority-down|^UNDECIDED'
+  minority-down not tested no fault could stay in any of its 4 runs
+  UNDECIDED: 44 runs; fault tolerance was not tested
   [1]
   $ raftsim merge -v 1.json | pick '^minority-down'
-  minority-down not tested no fault could stay in any of its 2 runs
+  minority-down not tested no fault could stay in any of its 4 runs
   [1]
-  $ for i in 1 2; do check --node $tick --runs 15 --set network.drop=1% --set 'disk.by_node=[{nodes:3,fsync:1ms}]' --shard $i/2 --json part$i >/dev/null; done
-  [1]
+  $ for i in 1 2; do check --node $tick --runs 44 --set network.drop=1% --set 'disk.by_node=[{nodes:3,fsync:1ms}]' --shard $i/2 --json part$i >/dev/null; done
   $ raftsim merge part1 part2 --json both >/dev/null; cmp both 1.json
 
 ## What a node lacks takes one line, and is no failure (all)
@@ -176,7 +178,8 @@ The lines of causes, without the numbers that depend on the swarms.
   determinism passed 1 run
   single-node passed 1 run
   size passed 3 runs
-  composed passed 10 runs
+  composed passed 8 runs
+  quiet passed 6 runs
   swarms passed 21 runs
   
   $ unwrap <out | pick -o 'The node does not declare [^.]*|Not tested: [^.]*|[0-9]+ of [0-9]+ rules are off|PASSED.*'
@@ -320,8 +323,8 @@ This one saves no vote while it is the only voter.
 
 ## With a budget of time, scenarios that only repeat a known failure get no more runs (all)
 
-  $ check --node $variants/logged-twice.so --time 1h --stop-after 400 -j 1 --no-shrink | pick -o '^(churn|crashes) UNSAFE [0-9]+'
-  churn UNSAFE 73
+  $ check --node $variants/logged-twice.so --time 1h --stop-after 800 -j 1 --no-shrink | pick -o '^(churn|crashes) UNSAFE [0-9]+'
+  churn UNSAFE 104
   crashes UNSAFE 4
   [1]
 
@@ -421,17 +424,17 @@ One counts answers of its earlier term, and one keeps what it knew of its follow
 
   $ export STRANGE=abort
   $ check --node ../build/tests/dies.so --runs 6 --no-shrink | pick '^\[|died:|^saved|^(churn|FAILED)'
-  [1] BROKEN: died, in 6 runs
+  [1] BROKEN: died, in 5 runs
   The node died: killed by SIGABRT (node 2, step 663* (glob)
   saved raftsim-failures/churn-1.json
-  churn BROKEN 6 runs: 6 with [1]
+  churn BROKEN 4 runs: 4 with [1]
   FAILED: 1 cause in 6 runs
   [3]
   $ pick -c '"last_steps": \[$' <raftsim-failures/*.json
   1
   $ check --node ../build/tests/dies.so --runs 118 --allow died | causes
   [1] allowed: died
-  PASSED: 118 runs; 1 check waived by --allow, which ended 111 runs early
+  PASSED: 118 runs; 1 check waived by --allow, which ended 103 runs early
 
 ## A broken contract and a hang are broken too (all)
 

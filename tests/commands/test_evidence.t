@@ -92,7 +92,7 @@ The node notes what has been printed when it is started for shrinking, whose fol
   $ tail -n +$(($(wc -l <seen) + 1)) out
   1 shrunk file may depend on the nodes' random numbers; keep the saved one.
   Next: raftsim explain raftsim-failures/shrunk/churn-3.json --node my_node.py
-  FAILED: 1 cause in 3 runs; 15 topics not reached (--node my_node.py)
+  FAILED: 1 cause in 3 runs; 16 topics not reached (--node my_node.py)
 
 ## A long search shows its first cause at once, and then goes on as if it had not (all)
 
@@ -168,9 +168,9 @@ The node notes what has been printed when it is started for shrinking, whose fol
   $ with "{$vote,$rest},{$vote,$rest,\"first_rule\":\"one_vote\"}"
   churn passed
   PASSED: 45 runs; 1 check waived by --allow, which ended 4 runs early
-  $ with "{$vote,$rest},{$vote,$rest},{$vote,$rest}"
+  $ with "{$vote,$rest},{$vote,$rest},{$vote,${rest/:2/:1}}"
   churn allowed
-  PASSED: 45 runs; 1 check waived by --allow, which ended 6 runs early
+  PASSED: 45 runs; 1 check waived by --allow, which ended 5 runs early
   $ with "{\"what\":\"step_limit\",$rest}"
   churn allowed
   PASSED: 45 runs; 1 check waived by --allow, which ended 2 runs early

@@ -17,7 +17,7 @@ builds the toy Raft in that way.
 
   $ found() {
   >   raftsim test --node "$1" --runs 58 --stop-after 1 --no-shrink --max-wall-time 10m -j 1 -qv 2>errors |
-  >     pick -o '^\[1\] [A-Z]+: [a-z_.]*|^[a-z-]+ [A-Z]+' | xargs
+  >     pick -o '^\[1\] [A-Z]+: [a-z_.]*|^[a-z-]+ [A-Z]{2,}' | xargs
   > }
 
 `lasting FAULT [KEYS [OPTION...]]` runs a cluster of three with this fault, and says whether it had to be tolerated.
@@ -31,10 +31,10 @@ builds the toy Raft in that way.
 ## An adapter that needs every node, to commit or to be elected (all)
 
   $ toy "$needs_all"; found ./toy.so
-  [1] STALLS: progress.minority_not_tolerated composed STALLS
+  [1] STALLS: progress.minority_not_tolerated quiet STALLS
   [1]
   $ toy 's/n > raft->settings.members \/ 2/n == raft->settings.members/'; found ./toy.so
-  [1] STALLS: progress.minority_not_tolerated composed STALLS
+  [1] STALLS: progress.minority_not_tolerated quiet STALLS
   [1]
 
 ## An adapter that needs one node too many on four nodes, or on five (long)
@@ -57,7 +57,7 @@ builds the toy Raft in that way.
 
   $ toy 's/else if (raft->elapsed >= raft->patience)/else if (raft->elapsed >= raft->patience \&\& raft->leader == 0)/'
   $ found ./toy.so
-  [1] STALLS: progress.minority_not_tolerated composed STALLS
+  [1] STALLS: progress.minority_not_tolerated quiet STALLS
   [1]
 
 ## A program that needs every node (long)
@@ -126,7 +126,7 @@ builds the toy Raft in that way.
   [1]
   $ unwrap <out | pick -o 'The failure of a minority stops the majority|with node . down and a majority working, [^(]*committed'
   The failure of a minority stops the majority
-  with node 3 down and a majority working, node 2 leads, but no new command was committed
+  with node 1 down and a majority working, node 3 leads, but no new command was committed
   $ raftsim run raftsim-failures/shrunk/*.json --node ./toy.so --json | members check
   "check":"progress.minority_not_tolerated"
   "check":"progress.minority_not_tolerated"

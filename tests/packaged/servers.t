@@ -47,12 +47,11 @@ in Go depended on the length of the program's path, so this case gives that path
   $ needs etcd; hashes etcd-server 30
   30 verdict:as_expected hash:* (glob)
 
-## Composed faults show the stale read of etcd 3.4.23 (long)
+## A test shows the stale read of etcd 3.4.23 within 20 runs (long)
 
   $ needs etcd; [ "$(etcd --version | sed -n 1p)" = 'etcd Version: 3.4.23' ] || exit 80
-  $ raftsim test --no-shrink --node etcd-server --runs 90 --stop-after 1 -q 2>/dev/null | pick -o '^UNSAFE: Stale read|test/composed|^FAILED'
+  $ raftsim test --no-shrink --node etcd-server --runs 20 --stop-after 1 -q 2>/dev/null | pick -o '^UNSAFE: Stale read|^FAILED'
   UNSAFE: Stale read
-  test/composed
   FAILED
   [1]
 

@@ -8,11 +8,31 @@ search_benchmark = [files('benchmark.py'), 'checkout=' + raftsim.full_path(),
 cheap_search_runs = '500'
 
 test('search_cheap', python,
-  args: [search_benchmark, '--only', 'c,c-*,builtin,commit-old-term,snapshot-clears-vote',
+  args: [search_benchmark,
+    '--only', 'c,c-*,loyal-old-answer,builtin,commit-old-term,snapshot-clears-vote',
     '--runs', cheap_search_runs, '--require', '100'],
   depends: [raftsim, sim_checkout],
   suite: ['mutants', 'slower'],
   timeout: 1200,
+)
+
+# Their damage is hidden in one node, and the required runs have to show it.
+hidden_defects = [
+  'candidate-ignores-pre-vote',
+  'failed-send-keeps-its-slot',
+  'fresh-snapshot-has-old-members',
+  'install-keeps-applied-term',
+  'log-dropped-before-state',
+  'rejects-before-snapshot',
+  'unrecorded-vote',
+]
+
+test('search_hidden', python,
+  args: [search_benchmark, '--only', ','.join(hidden_defects),
+    '--runs', '50', '--require', '100'],
+  depends: [raftsim, sim_checkout],
+  suite: ['mutants_long', 'long'],
+  timeout: 0,
 )
 
 test('search_mutants', python,

@@ -219,6 +219,21 @@ Test(omissions, scripts_stand_in_for_composed_runs_that_a_setting_rules_out)
     expect_omission("partitions", TEST_NOT_OMITTED);
 }
 
+Test(omissions, scripts_stand_in_for_quiet_runs_that_are_newer_than_a_baseline)
+{
+    struct test_target target =
+        target_with(SIM_FEATURE_FILES | SIM_FEATURE_READS);
+    make_plan(target, NULL);
+    expect_omission("quiet", TEST_NOT_OMITTED);
+    expect_omission("absent-for-every-leader", OMITTED_FOR_COMPOSED);
+
+    target.has_baseline_of_1_1 = true;
+    make_plan(target, NULL);
+    expect_untested("quiet", "the baseline is older than its runs; update it");
+    expect_omission("late-replies", OMITTED_FOR_BASELINE);
+    expect_omission("absent-for-every-leader", TEST_NOT_OMITTED);
+}
+
 Test(omissions, a_topic_keeps_a_run_that_composed_runs_would_replace)
 {
     make_plan(target_with(0), "nodes=4");

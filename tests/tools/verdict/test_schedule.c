@@ -150,7 +150,23 @@ Test(schedule, a_test_begins_with_three_seeds_of_churn)
         cr_expect_eq(required.slices[i].entry, index_of("churn"));
         cr_expect_eq(required.slices[i].first_seed, i + 1);
     }
-    cr_expect_eq(required.slices[3].entry, index_of("churn-reads"));
+    cr_expect_eq(required.slices[3].entry, index_of("churn-members"));
+    free(required.slices);
+}
+
+Test(schedule, the_large_runs_come_after_all_required_generated_ones)
+{
+    struct test_schedule required =
+        test_schedule_required(&test.plan, (struct test_budget){0, 1, 1, 1});
+    unsigned n_large = 0;
+    for (size_t i = 0; i < required.count; i++) {
+        size_t entry = required.slices[i].entry;
+        n_large += entry == index_of("far-behind") ||
+                   entry == index_of("large-values");
+        cr_expect(n_large == 0 ||
+                  !test_is_generated(&test.plan.entries[entry].scenario));
+    }
+    cr_expect_eq(n_large, 2);
     free(required.slices);
 }
 
@@ -175,6 +191,7 @@ Test(schedule, another_first_seed_moves_only_the_scenarios_that_search)
     const struct test_budget budget = {0, 5000, 1, 1};
     cr_expect_eq(slice_of("swarm", budget).first_seed, 5000);
     cr_expect_eq(slice_of("churn", budget).first_seed, 5000);
+    cr_expect_eq(slice_of("quiet", budget).first_seed, 5000);
     cr_expect_gt(slice_of("composed", budget).first_seed, 5000);
     cr_expect_eq(slice_of("leader-down", budget).first_seed, 4);
 }

@@ -7,6 +7,7 @@
 #include "sim/faults/asks.h"
 #include "sim/scenario/scenario.h"
 #include "tools/command/cli/input.h"
+#include "tools/command/compose/quiet.h"
 #include "tools/command/runner/key_path.h"
 #include "tools/command/runner/settings.h"
 #include "tools/command/verdict/plan.h"
@@ -67,18 +68,22 @@ static bool sets_times(const char *setting)
            strcmp(top, "nemeses") == 0;
 }
 
-/* Checks one cycle of generated scenarios, which has every kind of fault. */
-static bool settings_fit_composed(const struct test_plan *plan,
-                                  const struct test_scenario *scenario)
+/* Checks one cycle or lap of generated scenarios, which has every kind of
+ * fault. */
+static bool settings_fit_generated(const struct test_plan *plan,
+                                   const struct test_scenario *scenario)
 {
     uint64_t support = plan->target.compose_support;
+    bool is_quiet = scenario->rank == TEST_QUIET;
+    uint64_t n_seeds =
+        is_quiet ? quiet_lap(support) : compose_cycle(compose_n_kinds(support));
     bool fits = true;
     for (size_t i = 0; fits && i < plan->set->count; i++) {
         fits = !sets_times(plan->set->items[i]);
     }
-    for (uint64_t seed = 1;
-         fits && seed <= compose_cycle(compose_n_kinds(support)); seed++) {
-        char *text = compose_scenario(support, seed);
+    for (uint64_t seed = 1; fits && seed <= n_seeds; seed++) {
+        char *text = is_quiet ? quiet_scenario(support, seed)
+                              : compose_scenario(support, seed);
         fits = settings_fit_json(plan->set, text, scenario);
         free(text);
     }
@@ -91,8 +96,8 @@ bool test_settings_fit(const struct test_plan *plan,
     if (plan->set->count == 0) {
         return true;
     }
-    if (test_topics[entry->topic].kind == TOPIC_COMPOSED) {
-        return settings_fit_composed(plan, &entry->scenario);
+    if (test_is_generated(&entry->scenario)) {
+        return settings_fit_generated(plan, &entry->scenario);
     }
     char *path = test_plan_path(plan, entry->topic, entry->scenario.name);
     size_t size = 0;

@@ -7,6 +7,7 @@
 #include "sim/faults/asks.h"
 #include "sim/scenario/scenario.h"
 #include "tools/command/cli/input.h"
+#include "tools/command/compose/quiet.h"
 #include "tools/command/program/program.h"
 
 /* Optional features, which are not reported as missing if a Raft lacks them. */
@@ -98,6 +99,10 @@ enum test_omission test_plan_check(const struct test_plan *plan,
         test_topics[entry->topic].kind == TOPIC_SWARMS
             ? check_swarm(plan, entry)
             : check_script(&plan->target, &entry->scenario);
+    if (omission == TEST_NOT_OMITTED && entry->scenario.is_after_1_1 &&
+        plan->target.has_baseline_of_1_1) {
+        return OMITTED_FOR_BASELINE;
+    }
     return omission == TEST_NOT_OMITTED && !test_settings_fit(plan, entry)
                ? OMITTED_FOR_SET
                : omission;
@@ -115,45 +120,57 @@ static void add_entry(struct test_plan *plan, uint32_t topic,
 }
 
 /* Returns the first entry of the topic that runs with at least `seeds` required
- * seeds beside composed runs, or NULL. */
+ * seeds beside generated runs, or NULL. */
 static struct test_entry *find_running(const struct test_plan *plan,
                                        uint32_t topic, uint32_t seeds)
 {
     for (size_t i = 0; i < plan->count; i++) {
         struct test_entry *entry = &plan->entries[i];
         if (entry->topic == topic && entry->omission == TEST_NOT_OMITTED &&
-            test_required_seeds(&entry->scenario, true) >= seeds) {
+            test_required_seeds(&entry->scenario, true, true) >= seeds) {
             return entry;
         }
     }
     return NULL;
 }
 
-/* The composed runs get the seeds that they replace, so a pass needs as many
- * runs with them as without. A topic never loses all of its runs to them. */
+/* Generated runs get the seeds that they replace, so a pass needs as many runs
+ * with them as without, and a user's --runs stays large enough. The quiet runs
+ * take one lap, and the composed ones the rest. A topic never loses all of its
+ * runs to them. */
 static void require_seeds(struct test_plan *plan)
 {
     struct test_entry *composed =
         find_running(plan, test_topic_of(TOPIC_COMPOSED), 0);
+    struct test_entry *quiet =
+        find_running(plan, test_topic_of(TOPIC_QUIET), 0);
+    uint32_t n_replaced = 0;
     for (size_t i = 0; i < plan->count; i++) {
         struct test_entry *entry = &plan->entries[i];
         if (entry->omission != TEST_NOT_OMITTED ||
             test_topics[entry->topic].kind != TOPIC_SCRIPTED) {
             continue;
         }
-        uint32_t all = test_required_seeds(&entry->scenario, false);
+        uint32_t all = test_required_seeds(&entry->scenario, false, false);
+        uint32_t kept = test_required_seeds(&entry->scenario, composed != NULL,
+                                            quiet != NULL);
+        entry->required_seeds =
+            kept == 0 && find_running(plan, entry->topic, 1) == NULL ? 1 : kept;
         plan->required_runs += all;
-        entry->required_seeds = all;
-        if (composed != NULL) {
-            entry->required_seeds =
-                find_running(plan, entry->topic, 1) != NULL
-                    ? test_required_seeds(&entry->scenario, true)
-                    : 1;
-            composed->required_seeds += all - entry->required_seeds;
-        }
+        n_replaced += all - entry->required_seeds;
         if (entry->required_seeds == 0) {
             entry->omission = OMITTED_FOR_COMPOSED;
         }
+    }
+
+    if (quiet != NULL) {
+        uint32_t lap = quiet_lap(plan->target.compose_support);
+        quiet->required_seeds =
+            composed != NULL && lap < n_replaced ? lap : n_replaced;
+        n_replaced -= quiet->required_seeds;
+    }
+    if (composed != NULL) {
+        composed->required_seeds = n_replaced;
     }
 }
 

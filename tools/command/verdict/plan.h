@@ -16,6 +16,10 @@ struct test_target {
     bool cuts_large_values; /* Whether its adapter truncates large values. */
     bool limits_commands;   /* Whether it declares "max_commands". */
     bool permits_wipes;     /* Whether a node may return with an empty disk. */
+    /* Whether its known defects were recorded by release 1.1.0. Newer scenarios
+     * would show them in other ways, and so fail a Raft that has not changed.
+     */
+    bool has_baseline_of_1_1;
 };
 
 /* One scenario of a topic (a group of scenarios about one part of Raft), or a

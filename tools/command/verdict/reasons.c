@@ -6,7 +6,7 @@
 #include "tools/command/report/features.h"
 
 const struct test_omission_text test_omission_texts[TEST_OMISSIONS] = {
-    [OMITTED_FOR_COMPOSED] = {"composed", "composed runs replace it"},
+    [OMITTED_FOR_COMPOSED] = {"composed", "composed or quiet runs replace it"},
     [OMITTED_FOR_SHOWN_STATE] = {"shown_state", "it is for a " SIM_OPAQUE_NOUN},
     [OMITTED_FOR_HIDDEN_STATE] = {"hidden_state",
                                   "it needs state that a " SIM_OPAQUE_NOUN
@@ -22,6 +22,8 @@ const struct test_omission_text test_omission_texts[TEST_OMISSIONS] = {
     [OMITTED_FOR_CORRUPTION] =
         {"corruption",
          "the node is not a program that declares detects_damage"},
+    [OMITTED_FOR_BASELINE] = {"baseline",
+                              "the baseline is older than its runs; update it"},
     [OMITTED_FOR_SET] = {"set", "--set does not fit its scenarios"},
 };
 

@@ -1,18 +1,27 @@
 #include "tools/command/verdict/schedule.h"
 
+#include <assert.h>
+#include <stdlib.h>
+
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 
-/* The required seeds of a scenario are spread over this many passes through the
- * plan, but a dense one runs at least DENSE_SEEDS at a time. */
-#define PASSES 3u
-#define DENSE_SEEDS 3u
+/* What the first run of a scenario is worth, by its rank. */
+static const uint32_t worths[TEST_RANKS] = {
+    [TEST_ORDINARY] = 2, [TEST_UNIQUE] = 5, [TEST_COMPOSED] = 16,
+    [TEST_QUIET] = 24,   [TEST_DENSE] = 40,
+};
+
+/* The first scenario of the plan finds most simple defects within this many
+ * seeds, so they come before all others. */
+#define OPENING_SEEDS 3u
 
 /* The number of rounds from one turn of a scenario to its next. A run of a
  * swarm costs a program as much as many composed runs, so it gets more of
  * those. */
 #define COMPOSED_PERIOD 2u
 #define COMPOSED_PERIOD_OF_PROGRAM 1u
+#define QUIET_PERIOD 2u
 #define DENSE_PERIOD 5u
 #define UNLIMITED_PERIOD 10u
 #define SWARM_PERIOD 30u
@@ -21,6 +30,10 @@
 
 #define SCRIPT_BATCH_SIZE 2u
 #define SCRIPT_LAST_SEED 50u
+
+/* A worker's start costs a library as much as a short run. So a scenario that
+ * has frequent turns takes this many of them at once. */
+#define JOINED_TURNS 4u
 
 /* The number of known failures in a row after which a scenario may be ended. */
 #define MAX_REPEATS 3u
@@ -38,31 +51,54 @@ static uint64_t share_of(uint64_t n_dealt, uint64_t count, uint32_t shard,
            test_shard_runs(n_dealt, shard, shards);
 }
 
+/* Returns the cost of a run for the defects that it is likely to find. Each
+ * seed finds fewer than the one before, above all if it repeats a script. */
+static uint64_t price_of(const struct test_plan *plan, size_t index,
+                         uint64_t seed)
+{
+    const struct test_scenario *scenario = &plan->entries[index].scenario;
+    assert(scenario->cost > 0);
+    if (index == 0 && seed <= OPENING_SEEDS) {
+        return 0;
+    }
+    uint64_t wear = test_is_generated(scenario) ? seed : seed * seed;
+    return 1000 * wear * scenario->cost / worths[scenario->rank];
+}
+
+/* Returns the entry whose next required seed has the lowest price. */
+static size_t cheapest_entry(const struct test_plan *plan,
+                             const uint64_t *n_taken)
+{
+    size_t best = plan->count;
+    uint64_t best_price = UINT64_MAX;
+    for (size_t i = 0; i < plan->count; i++) {
+        uint64_t price = n_taken[i] < plan->entries[i].required_seeds
+                             ? price_of(plan, i, n_taken[i] + 1)
+                             : UINT64_MAX;
+        if (price < best_price) {
+            best = i;
+            best_price = price;
+        }
+    }
+    assert(best < plan->count);
+    return best;
+}
+
 struct test_schedule test_schedule_required(const struct test_plan *plan,
                                             struct test_budget budget)
 {
     struct test_schedule schedule = {.slices = NULL};
+    uint64_t *n_taken = sim_calloc(plan->count, sizeof *n_taken);
     uint64_t limit = budget.runs > 0 ? budget.runs : UINT64_MAX;
-    uint64_t n_dealt = 0;
-    for (uint32_t turn = 0; turn < PASSES * TEST_RANKS; turn++) {
-        uint64_t pass = turn / TEST_RANKS;
-        enum test_rank rank = TEST_RANKS - 1 - turn % TEST_RANKS;
-        for (size_t i = 0; i < plan->count; i++) {
-            const struct test_entry *entry = &plan->entries[i];
-            uint64_t seeds =
-                entry->scenario.rank == rank ? entry->required_seeds : 0;
-            uint64_t step = sim_max((seeds + PASSES - 1) / PASSES,
-                                    rank == TEST_DENSE ? DENSE_SEEDS : 0);
-            for (uint64_t seed = pass * step + 1;
-                 seed <= sim_min(seeds, (pass + 1) * step) && n_dealt < limit;
-                 seed++) {
-                if (n_dealt++ % budget.shards + 1 == budget.shard) {
-                    add_slice(&schedule,
-                              (struct test_slice){i, seed, 1, .batch_size = 1});
-                }
-            }
+    for (uint64_t run = 0; run < sim_min(limit, plan->required_runs); run++) {
+        size_t i = cheapest_entry(plan, n_taken);
+        uint64_t seed = ++n_taken[i];
+        if (run % budget.shards + 1 == budget.shard) {
+            add_slice(&schedule,
+                      (struct test_slice){i, seed, 1, .batch_size = 1});
         }
     }
+    free(n_taken);
     return schedule;
 }
 
@@ -73,7 +109,7 @@ bool test_only_repeats(const struct test_entry *entry,
 {
     /* --runs promises the same runs for any number of workers and shards. */
     return budget.runs == 0 && entry->repeats >= MAX_REPEATS &&
-           entry->scenario.rank != TEST_COMPOSED &&
+           !test_is_generated(&entry->scenario) &&
            entry->scenario.rank != TEST_DENSE;
 }
 
@@ -97,6 +133,9 @@ static struct test_slice further_seeds(const struct test_plan *plan,
         }
         slice.turns.period =
             is_program ? COMPOSED_PERIOD_OF_PROGRAM : COMPOSED_PERIOD;
+    } else if (entry->scenario.rank == TEST_QUIET) {
+        slice.first_seed = sim_max(slice.first_seed, first_seed);
+        slice.turns.period = QUIET_PERIOD;
     } else if (entry->scenario.rank == TEST_DENSE) {
         slice.first_seed = sim_max(slice.first_seed, first_seed);
         slice.turns.period = DENSE_PERIOD;
@@ -106,8 +145,12 @@ static struct test_slice further_seeds(const struct test_plan *plan,
         slice.n_seeds = SCRIPT_LAST_SEED - entry->required_seeds;
         slice.turns.period = SCRIPT_PERIOD;
     }
-    /* One run of programs is long enough for a batch. */
-    slice.batch_size = is_program ? 1 : slice.batch_size;
+    if (is_program) { /* One of its runs is long enough for a batch. */
+        slice.batch_size = 1;
+    } else if (slice.turns.period <= UNLIMITED_PERIOD) {
+        slice.batch_size *= JOINED_TURNS;
+        slice.turns.period *= JOINED_TURNS;
+    }
     return slice;
 }
 

@@ -147,6 +147,12 @@ static bool rules_out_large_values(uint64_t limit_bytes)
     return limit_bytes > 0 && limit_bytes < TEST_LARGE_VALUE_BYTES;
 }
 
+static bool is_baseline_of_1_1(const struct baseline *baseline)
+{
+    return baseline->version == 1 && baseline->n_entries > 0 &&
+           !baseline->updates;
+}
+
 static void plan_scenarios(struct test *test)
 {
     const struct sim_node_type *type = test->type;
@@ -169,6 +175,7 @@ static void plan_scenarios(struct test *test)
         .is_program = program_is_type(type),
         .cuts_large_values = verdict->cuts_commands,
         .limits_commands = limits.max_commands > 0,
+        .has_baseline_of_1_1 = is_baseline_of_1_1(&test->reference.baseline),
         .permits_wipes = (type->permits & SIM_PERMITS_REUSED_IDS) != 0};
     test_plan_make(&test->plan, verdict);
 }

@@ -8,6 +8,7 @@
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "tools/command/cli/wall_clock.h"
+#include "tools/command/compose/quiet.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/jobs/driver.h"
 #include "tools/command/program/program.h"
@@ -185,9 +186,10 @@ void test_take_run(struct test *test, const struct test_source *source,
         }
         lines_add(&verdict->lines, &outcome->lines);
         for (size_t i = 0; i < RUN_COUNTS; i++) {
-            /* A composed run tests much besides the fault that may stay. */
+            /* A generated run tests much besides the fault that may stay. */
             bool needs_no_fault =
-                i == RUN_COUNT_NO_LASTING_FAULT && kind == TOPIC_COMPOSED;
+                i == RUN_COUNT_NO_LASTING_FAULT &&
+                (kind == TOPIC_COMPOSED || kind == TOPIC_QUIET);
             verdict->counts[i][topic] +=
                 needs_no_fault ? outcome->was_idle : outcome->counts[i];
         }
@@ -195,7 +197,11 @@ void test_take_run(struct test *test, const struct test_source *source,
     uint32_t *repeats = kind == TOPIC_FOLLOW_UP
                             ? &(uint32_t){0} /* Attacks are not in the plan. */
                             : &test->plan.entries[source->entry].repeats;
-    char *faults = kind == TOPIC_COMPOSED ? take_composed(test, outcome) : NULL;
+    char *faults =
+        kind == TOPIC_COMPOSED ? take_composed(test, outcome)
+        : kind == TOPIC_QUIET
+            ? quiet_describe(test->plan.target.compose_support, outcome->seed)
+            : NULL;
     bool is_repeat = false;
     if (take_survived(test, source, outcome, faults)) {
         if (outcome->failure != NULL) {

@@ -7,9 +7,11 @@
 #define MEMBERS SIM_FEATURE_MEMBERS
 #define SERVICE .needs = SIM_FEATURE_SERVICE
 #define DENSE .rank = TEST_DENSE
-#define EARLY .rank = TEST_EARLY
-#define REPLACED .replaced_seeds = UINT32_MAX
+#define UNIQUE .rank = TEST_UNIQUE
+#define REPLACED .composed_seeds = UINT32_MAX
+#define QUIET(seeds) .quiet_seeds = (seeds)
 #define UNLIMITED .is_unlimited = true
+#define AFTER_1_1 .is_after_1_1 = true
 #define ONCE .seeds = 1
 #define TWICE .seeds = 2
 #define WITH_STATE .visibility = TEST_WITH_STATE
@@ -23,80 +25,88 @@ const struct test_topic test_topics[] = {
     {.name = "churn",
      .about = "Each leader is deposed after a few commands, so logs diverge "
               "and replies come late.",
-     SCENARIOS(
-         {"churn", FOR(TRUNCATION), DENSE, WITH_STATE},
-         {"churn-reads", FOR(READ), .needs = SIM_FEATURE_READS, DENSE},
-         {"churn-members", FOR(CHANGE), .needs = MEMBERS, DENSE, WITH_STATE})},
+     SCENARIOS({"churn", 8, FOR(TRUNCATION), DENSE, WITH_STATE, QUIET(1)},
+               {"churn-reads", 19, FOR(READ), .needs = SIM_FEATURE_READS, DENSE,
+                .seeds = 5, QUIET(2)},
+               {"churn-members", 8, FOR(CHANGE), .needs = MEMBERS, DENSE,
+                WITH_STATE, .seeds = 4, QUIET(1)})},
     {.name = "minority-down",
      .about = "A minority crashes and stays down.",
      .proves_tolerance = true,
-     SCENARIOS({"followers-down", FOR(COMMIT), REPLACED},
-               {"leader-down", FOR(NEW_LEADER)},
-               {"followers-down-long", FOR(COMMIT), ON(3)})},
+     SCENARIOS({"followers-down", 14, FOR(COMMIT), REPLACED},
+               {"leader-down", 6, FOR(NEW_LEADER)},
+               {"followers-down-long", 17, FOR(COMMIT), ON(3)})},
     {.name = "minority-cut-off",
      .about = "A minority is cut off and stays so.",
-     SCENARIOS({"followers-cut-off", FOR(COMMIT), ONCE, REPLACED},
-               {"leader-cut-off", FOR(NEW_LEADER)},
-               {"silent-from-start", FOR(COMMIT), ONCE, WITH_STATE},
-               {"crowd-relayed", FOR(NEW_LEADER), SERVICE, ON(3)})},
+     SCENARIOS({"followers-cut-off", 5, FOR(COMMIT), ONCE, REPLACED},
+               {"leader-cut-off", 5, FOR(NEW_LEADER), TWICE, QUIET(1)},
+               {"silent-from-start", 3, FOR(COMMIT), ONCE, WITH_STATE},
+               {"crowd-relayed", 5, FOR(NEW_LEADER), SERVICE, ON(3)})},
     {.name = "minority-slow",
      .about = "The links of a minority become slow and stay so.",
-     SCENARIOS({"followers-slow", FOR(COMMIT), ONCE},
-               {"leader-slow", FOR(COMMIT), ONCE})},
+     SCENARIOS({"followers-slow", 7, FOR(COMMIT), ONCE},
+               {"leader-slow", 7, FOR(COMMIT), ONCE})},
     {.name = "catch-up",
      .about = "Followers miss many entries and have to catch up.",
-     SCENARIOS({"catch-up", FOR(CATCH_UP), ONCE, WITH_STATE},
-               {"minority-changes", FOR(CATCH_UP), TWICE},
-               {"slow-install", FOR(INSTALL),
+     SCENARIOS({"catch-up", 13, FOR(CATCH_UP), ONCE, WITH_STATE},
+               {"minority-changes", 6, FOR(CATCH_UP), TWICE, QUIET(1)},
+               {"slow-install", 8, FOR(INSTALL),
                 .needs = SIM_FEATURE_SNAPSHOTS | SIM_FEATURE_PRE_VOTE |
-                         SIM_FEATURE_CHECK_QUORUM},
-               {"recoveries", FOR(ANSWER), TWICE, UNLIMITED, WITH_STATE})},
+                         SIM_FEATURE_CHECK_QUORUM,
+                QUIET(1)},
+               {"recoveries", 18, FOR(ANSWER), TWICE, UNLIMITED, WITH_STATE,
+                QUIET(1)})},
     {.name = "elections",
      .about = "Votes come late or twice, and leaders are deposed while "
               "commands wait.",
-     SCENARIOS({"elections", FOR(NEW_LEADER), TWICE, REPLACED},
-               {"second-vote", FOR(NEW_LEADER), ON(5), EARLY, WITH_STATE},
-               {"commands-while-deposed", FOR(TWO_LEADERS), ON(3), WITH_STATE},
-               {"request-deposed", FOR(TWO_LEADERS), SERVICE, ON(3), EARLY})},
+     SCENARIOS(
+         {"elections", 9, FOR(NEW_LEADER), TWICE, REPLACED},
+         {"second-vote", 15, FOR(NEW_LEADER), ON(5), UNIQUE, WITH_STATE},
+         {"commands-while-deposed", 2, FOR(TWO_LEADERS), ON(3), WITH_STATE},
+         {"request-deposed", 5, FOR(TWO_LEADERS), SERVICE, ON(3), UNIQUE})},
     {.name = "replication",
      .about = "Requests and replies are lost or late while clients write.",
      SCENARIOS(
-         {"replication", FOR(COMMIT), ONCE, REPLACED},
-         {"own-service", FOR(TRUNCATION), SERVICE, EARLY, .replaced_seeds = 2},
-         {"stale-entries", FOR(TRUNCATION), ON(3), EARLY, WITH_STATE},
-         {"request-relayed", FOR(NEW_LEADER), SERVICE, ON(3), EARLY})},
+         {"replication", 15, FOR(COMMIT), ONCE, REPLACED},
+         {"own-service", 17, FOR(TRUNCATION), SERVICE, UNIQUE,
+          .composed_seeds = 2},
+         {"stale-entries", 5, FOR(TRUNCATION), ON(3), UNIQUE, WITH_STATE},
+         {"request-relayed", 5, FOR(NEW_LEADER), SERVICE, ON(3), UNIQUE})},
     {.name = "partitions",
      .about = "The network splits, so logs diverge and have to be repaired.",
-     SCENARIOS({"partitions", FOR(TRUNCATION), TWICE, REPLACED},
-               {"leads-again", FOR(LATE_ANSWER), ON(5), EARLY, WITH_STATE},
-               {"long-logs", FOR(TRUNCATION), ON(3), EARLY})},
+     SCENARIOS(
+         {"partitions", 14, FOR(TRUNCATION), TWICE, REPLACED},
+         {"leads-again", 5, FOR(LATE_ANSWER), ON(5), UNIQUE, WITH_STATE, TWICE},
+         {"long-logs", 16, FOR(TRUNCATION), ON(3), UNIQUE})},
     {.name = "figure-8",
      .about = "An entry of an old term reaches a majority, as in Figure 8 of "
               "the paper.",
-     SCENARIOS({"figure-8", FOR(TRUNCATION), ONCE, WITH_STATE},
-               {"figure-8-on-five", FOR(TRUNCATION), ON(5), EARLY, WITH_STATE},
-               {"request-truncated", FOR(TRUNCATION), SERVICE, ON(5), EARLY,
-                WITH_STATE})},
+     SCENARIOS(
+         {"figure-8", 7, FOR(TRUNCATION), ONCE, WITH_STATE},
+         {"figure-8-on-five", 10, FOR(TRUNCATION), ON(5), UNIQUE, WITH_STATE},
+         {"request-truncated", 9, FOR(TRUNCATION), SERVICE, ON(5), UNIQUE,
+          WITH_STATE})},
     {.name = "crashes",
      .about = "Nodes crash and restart, one or all.",
-     SCENARIOS({"crashes", FOR(LEADER_RESTARTS), TWICE, .replaced_seeds = 1},
-               {"absent-for-every-leader", FOR(CATCH_UP),
-                .needs = SIM_FEATURE_FILES, ON(3), WITH_STATE},
-               {"acknowledged", FOR(COMMIT), EARLY, WITHOUT_STATE, REPLACED},
-               {"recovered-state", FOR(LEADER_RESTARTS), SERVICE, ON(3),
-                .seeds = 3, UNLIMITED, WITH_STATE, REPLACED})},
+     SCENARIOS(
+         {"crashes", 15, FOR(LEADER_RESTARTS), TWICE, .composed_seeds = 1},
+         {"absent-for-every-leader", 6, FOR(CATCH_UP),
+          .needs = SIM_FEATURE_FILES, ON(3), WITH_STATE, QUIET(1)},
+         {"acknowledged", 12, FOR(COMMIT), UNIQUE, WITHOUT_STATE, REPLACED},
+         {"recovered-state", 13, FOR(LEADER_RESTARTS), SERVICE, ON(3),
+          .seeds = 3, UNLIMITED, WITH_STATE, REPLACED})},
     {.name = "disks",
      .about = "Disks are slow, hang and fail, and crashes tear writes.",
-     SCENARIOS(
-         {"disks", FOR(COMMIT), ONCE},
-         {"files", FOR(RESTART), .needs = SIM_FEATURE_FILES, TWICE, EARLY})},
+     SCENARIOS({"disks", 16, FOR(COMMIT), ONCE},
+               {"files", 19, FOR(RESTART), .needs = SIM_FEATURE_FILES, TWICE,
+                UNIQUE})},
     {.name = "determinism",
      .about = "A run is made twice and compared step by step.",
-     SCENARIOS({"determinism", FOR(RESTART), ONCE}),
+     SCENARIOS({"determinism", 6, FOR(RESTART), ONCE}),
      .runs_twice = true},
     {.name = "single-node",
      .about = "A cluster of one node commits, crashes and commits again.",
-     SCENARIOS({"single-node", FOR(RESTART), ON(1), EARLY}),
+     SCENARIOS({"single-node", 2, FOR(RESTART), ON(1), UNIQUE}),
      .note = "This run has one node.",
      .program_advice =
          "A program that is not meant to run alone declares min_nodes.",
@@ -110,106 +120,110 @@ const struct test_topic test_topics[] = {
      .owned_checks = {"settings_obeyed.pre_vote_ignored",
                       "settings_obeyed.pre_vote_disturbs",
                       "settings_obeyed.pre_vote_misleads"},
-     SCENARIOS({"pre-vote", FOR(COMMIT)})},
+     SCENARIOS({"pre-vote", 15, FOR(COMMIT)})},
     {.name = "check-quorum",
      .about = "Leaders lose their majority and have to step down.",
      .needs = SIM_FEATURE_CHECK_QUORUM,
      .owned_checks = {"settings_obeyed.quorum_not_checked",
                       "settings_obeyed.steps_down_without_cause"},
-     SCENARIOS({"check-quorum", FOR(NEW_LEADER)})},
+     SCENARIOS({"check-quorum", 14, FOR(NEW_LEADER)})},
     {.name = "snapshots",
      .about = "Logs are compacted, and nodes crash while they send or store "
               "snapshots.",
      .needs = SIM_FEATURE_SNAPSHOTS,
-     SCENARIOS({"snapshots", FOR(INSTALL), REPLACED},
-               {"busy-snapshots", FOR(INSTALL), ON(3), TWICE, EARLY},
-               {"snapshot-over-conflict", FOR(INSTALL), ON(5), WITH_STATE},
-               {"installed-state", FOR(INSTALL), .needs = SIM_FEATURE_SERVICE,
-                ON(3), EARLY}),
+     SCENARIOS({"snapshots", 11, FOR(INSTALL), REPLACED},
+               {"busy-snapshots", 14, FOR(INSTALL), ON(3), TWICE, UNIQUE},
+               {"snapshot-over-conflict", 5, FOR(INSTALL), ON(5), WITH_STATE},
+               {"installed-state", 8, FOR(INSTALL),
+                .needs = SIM_FEATURE_SERVICE, ON(3), UNIQUE}),
      .owned_checks = {"snapshot_of_committed", "snapshot_equals_replay"}},
     {.name = "sessions",
      .about = "Clients repeat commands, which have to be applied once.",
      .needs = SIM_FEATURE_SESSIONS,
-     SCENARIOS({"sessions", FOR(COMMIT)})},
+     SCENARIOS({"sessions", 21, FOR(COMMIT)})},
     {.name = "reads",
      .about = "Clients read while leaders are cut off, paused and replaced.",
      .needs = SIM_FEATURE_READS,
-     SCENARIOS({"reads", FOR(READ), .replaced_seeds = 2}),
+     SCENARIOS({"reads", 18, FOR(READ), .composed_seeds = 2},
+               {"late-replies", 11, FOR(READ), ON(3), UNIQUE, AFTER_1_1}),
      .owned_checks = {"progress.reads_do_not_work"}},
     {.name = "leases",
      .about = "Clients read by lease while clocks drift within their bound.",
      .needs = SIM_FEATURE_LEASES,
      .owned_checks = {"progress.leases_do_not_work"},
-     SCENARIOS({"leases", FOR(READ)})},
+     SCENARIOS({"leases", 18, FOR(READ)})},
     {.name = "transfers",
      .about =
          "Leadership is transferred, also to nodes that are behind or down.",
      .needs = SIM_FEATURE_TRANSFER,
-     SCENARIOS({"transfers", FOR(REQUEST), REPLACED},
-               {"transfer-to-absent", FOR(COMMIT), ON(3)},
-               {"transfer-interrupted", FOR(NEW_LEADER), ON(3), WITH_STATE}),
+     SCENARIOS({"transfers", 17, FOR(REQUEST), REPLACED},
+               {"transfer-to-absent", 5, FOR(COMMIT), ON(3)},
+               {"transfer-interrupted", 6, FOR(NEW_LEADER), ON(3), WITH_STATE}),
      .owned_checks = {"progress.transfer_does_not_work"}},
     {.name = "members",
      .about = "Members are added and removed one at a time, under faults.",
      .needs = MEMBERS,
-     SCENARIOS({"members", FOR(CHANGE)},
-               {"lost-change", FOR(TRUNCATION), ON(3), EARLY, WITH_STATE},
-               {"learner-returns", FOR(COMMIT), ON(4), WITH_STATE},
-               {"refused-requests", FOR(COMMIT), ON(4), WITH_STATE}),
+     SCENARIOS(
+         {"members", 17, FOR(CHANGE), QUIET(1)},
+         {"lost-change", 7, FOR(TRUNCATION), ON(3), UNIQUE, WITH_STATE},
+         {"learner-returns", 15, FOR(COMMIT), ON(4), WITH_STATE, AFTER_1_1},
+         {"refused-requests", 12, FOR(COMMIT), ON(4), UNIQUE, WITH_STATE,
+          AFTER_1_1}),
      .owned_checks = {"progress.change_does_not_work", "one_change_at_a_time",
                       "configuration_matches_log"}},
     {.name = "joint-consensus",
      .about = "Several members change at once, under faults.",
      .needs = MEMBERS | SIM_FEATURE_JOINT,
-     SCENARIOS({"joint-consensus", FOR(JOINT)},
-               {"joint-minority", FOR(JOINT), .min_nodes = 4})},
+     SCENARIOS({"joint-consensus", 19, FOR(JOINT)},
+               {"joint-minority", 60, FOR(JOINT), .min_nodes = 4})},
     {.name = "witnesses",
      .about = "One voter stores no commands, while the others crash and are "
               "cut off.",
      .needs = MEMBERS | SIM_FEATURE_WITNESSES,
-     SCENARIOS({"witnesses", FOR(COMMIT)})},
+     SCENARIOS({"witnesses", 13, FOR(COMMIT)})},
     {.name = "priorities",
      .about = "Voters that should lead crash and come back.",
      .needs = MEMBERS | SIM_FEATURE_PRIORITIES,
      .owned_checks = {"progress.no_takeover"},
-     SCENARIOS({"priorities", FOR(NEW_LEADER)})},
+     SCENARIOS({"priorities", 19, FOR(NEW_LEADER)})},
     {.name = "back-pressure",
      .about = "The leader reaches its limit of uncommitted bytes.",
      .needs = SIM_FEATURE_BACK_PRESSURE,
-     SCENARIOS({"back-pressure", FOR(COMMIT)})},
+     SCENARIOS({"back-pressure", 19, FOR(COMMIT)})},
     {.name = "little-memory",
      .about = "Some requests for memory fail.",
      .needs = SIM_FEATURE_FAILED_ALLOCATIONS,
-     SCENARIOS({"little-memory", FOR(COMMIT)})},
+     SCENARIOS({"little-memory", 18, FOR(COMMIT)})},
     {.name = "unsynced",
      .about = "The power fails, and what was written without fsync is lost.",
      .needs = SIM_FEATURE_FILES,
-     SCENARIOS({"unsynced", FOR(RESTART), EARLY},
-               {"acknowledged-unsynced", FOR(COMMIT), EARLY, WITHOUT_STATE}),
+     SCENARIOS(
+         {"unsynced", 16, FOR(RESTART), UNIQUE},
+         {"acknowledged-unsynced", 14, FOR(COMMIT), UNIQUE, WITHOUT_STATE}),
      .note = "In this run, the power failed, which loses what was written "
              "without fsync, and closes no connection."},
     {.name = "upgrade",
      .about = "Nodes are upgraded one at a time, under faults.",
      .needs = SIM_FEATURE_UPGRADE,
-     SCENARIOS({"upgrade", FOR(COMMIT), EARLY},
-               {"upgrade-half-way", FOR(COMMIT), EARLY})},
+     SCENARIOS({"upgrade", 14, FOR(COMMIT), UNIQUE},
+               {"upgrade-half-way", 18, FOR(COMMIT), UNIQUE})},
     {.name = "corruption",
      .about = "A node starts with a flipped bit in one of its files.",
      .needs = SIM_FEATURE_CORRUPTION,
-     SCENARIOS({"corrupted-log", FOR(ALL_DOWN), .min_nodes = 3, EARLY},
-               {"corrupted-start", FOR(ALL_DOWN), .min_nodes = 3, EARLY},
-               {"corrupted-snapshot", FOR(ALL_DOWN),
-                .needs = SIM_FEATURE_SNAPSHOTS, .min_nodes = 3, EARLY}),
+     SCENARIOS({"corrupted-log", 7, FOR(ALL_DOWN), .min_nodes = 3, UNIQUE},
+               {"corrupted-start", 7, FOR(ALL_DOWN), .min_nodes = 3, UNIQUE},
+               {"corrupted-snapshot", 10, FOR(ALL_DOWN),
+                .needs = SIM_FEATURE_SNAPSHOTS, .min_nodes = 3, UNIQUE}),
      .note = "This topic flips a bit in a file of one node. That node "
              "may end or repair itself, but must not vote or lead with less "
              "than it had stored."},
     {.name = "size",
      .about = "Values are large, logs are long, and hundreds of writes wait.",
      SCENARIOS(
-         {"large-values", FOR(CATCH_UP), ON(3), .has_large_values = true},
-         {"crowd", FOR(TRUNCATION), ON(3)},
-         {"crowd-without-restarts", FOR(TRUNCATION), ON(3), WITHOUT_STATE},
-         {"far-behind", FOR(CATCH_UP), .min_nodes = 3, ONCE}),
+         {"large-values", 57, FOR(CATCH_UP), ON(3), .has_large_values = true},
+         {"crowd", 14, FOR(TRUNCATION), ON(3)},
+         {"crowd-without-restarts", 14, FOR(TRUNCATION), ON(3), WITHOUT_STATE},
+         {"far-behind", 46, FOR(CATCH_UP), .min_nodes = 3, ONCE}),
      .note = "This topic has up to 82,000 characters in a command.",
      .program_advice = "A Raft that is not meant for that has to refuse it, or "
                        "to state its max_command_length.",
@@ -220,7 +234,12 @@ const struct test_topic test_topics[] = {
      .kind = TOPIC_COMPOSED,
      .about =
          "Each seed composes a workload, overlapping faults and an ending.",
-     SCENARIOS({"composed", .rank = TEST_COMPOSED, .min_nodes = 3})},
+     SCENARIOS({"composed", 10, .rank = TEST_COMPOSED, .min_nodes = 3})},
+    {.name = "quiet",
+     .kind = TOPIC_QUIET,
+     .about = "One node is away and returns, and the cluster then has to "
+              "depend on it.",
+     SCENARIOS({"quiet", 7, .rank = TEST_QUIET, ON(3), AFTER_1_1})},
     {.name = "follow-up",
      .kind = TOPIC_FOLLOW_UP,
      .about = "Runs that broke a rule are attacked, to see whether that does "
@@ -249,8 +268,13 @@ const char *test_topic_folder(uint32_t topic)
     return test_topics[topic].kind == TOPIC_SWARMS ? "" : "test/";
 }
 
+bool test_is_generated(const struct test_scenario *scenario)
+{
+    return scenario->rank == TEST_COMPOSED || scenario->rank == TEST_QUIET;
+}
+
 uint32_t test_required_seeds(const struct test_scenario *scenario,
-                             bool has_composed_runs)
+                             bool has_composed_runs, bool has_quiet_runs)
 {
     bool is_fixed =
         scenario->min_nodes > 0 && scenario->min_nodes == scenario->max_nodes;
@@ -258,8 +282,9 @@ uint32_t test_required_seeds(const struct test_scenario *scenario,
                      : is_fixed                     ? 1
                      : scenario->rank == TEST_DENSE ? 6
                                                     : 3;
-    uint32_t replaced = has_composed_runs ? scenario->replaced_seeds : 0;
-    return seeds > replaced ? seeds - replaced : 0;
+    uint64_t replaced = has_composed_runs ? scenario->composed_seeds : 0;
+    replaced += has_quiet_runs ? scenario->quiet_seeds : 0;
+    return seeds > replaced ? seeds - (uint32_t)replaced : 0;
 }
 
 /* A swarm that draws much gains from more seeds, but a script gains little. A

@@ -13,12 +13,13 @@
 #define TEST_MAX_OWNED_CHECKS 4u      /* Most `owned_checks` of a topic. */
 #define TEST_LARGE_VALUE_BYTES 40960u /* Size of a client's large value. */
 
-/* Scenarios of a higher rank come earlier among the required runs. */
+/* How much a scenario's runs find. That and their cost decide their order. */
 enum test_rank {
     TEST_ORDINARY, /* Any scenario that is none of the following. */
+    TEST_UNIQUE,   /* A script that finds defects which the others miss. */
     TEST_COMPOSED, /* Generated from the seed: a "composed" run. */
-    TEST_EARLY,    /* Short, and covers what no TEST_DENSE one does. */
-    TEST_DENSE,    /* Finds most defects for its cost; gets most seeds. */
+    TEST_QUIET,    /* Generated from the seed: a "quiet" run. */
+    TEST_DENSE,    /* Finds many defects; gets most seeds. */
     TEST_RANKS     /* The number of ranks. */
 };
 
@@ -36,16 +37,19 @@ enum test_visibility {
  * 3, 4 and 5 nodes. */
 struct test_scenario {
     const char *name;
+    uint32_t cost;  /* Of one run, in hundreds of steps: see README.md. */
     uint32_t needs; /* SIM_FEATURE_... bits beyond its topic's. */
     uint32_t min_nodes, max_nodes; /* Size of its cluster; 0 means any. */
     /* Number of seeds that a pass requires. The default is 1 for a fixed size,
      * 6 for a dense scenario, and otherwise 3. */
     uint32_t seeds;
     /* The most of those seeds that composed runs replace, because they find the
-     * same defects. A test without composed runs replaces none. */
-    uint32_t replaced_seeds;
+     * same defects, and those that quiet runs replace. A test without such runs
+     * replaces none. */
+    uint32_t composed_seeds, quiet_seeds;
     bool is_unlimited;     /* Whether a long test runs ever more seeds of it. */
     bool has_large_values; /* Whether values have TEST_LARGE_VALUE_BYTES. */
+    bool is_after_1_1;     /* Whether release 1.1.0 did not run it. */
     enum point point;      /* The situation that it is for. */
     enum test_rank rank;
     enum test_visibility visibility;
@@ -55,6 +59,7 @@ struct test_scenario {
 enum test_topic_kind {
     TOPIC_SCRIPTED,  /* Scenarios that were written for it. */
     TOPIC_COMPOSED,  /* Scenarios that are generated from a seed. */
+    TOPIC_QUIET,     /* The same, but the cluster has to depend on one node. */
     TOPIC_FOLLOW_UP, /* Faults that try to turn a broken rule into harm. */
     TOPIC_SWARMS,    /* The shipped swarm*.json: fully random scenarios. */
 };
@@ -88,9 +93,12 @@ uint32_t test_topic_of(enum test_topic_kind kind);
 /* Returns the folder prefix of a topic's scenarios: "test/" or "". */
 const char *test_topic_folder(uint32_t topic);
 
+/* Returns whether each seed makes another scenario of it. */
+bool test_is_generated(const struct test_scenario *scenario);
+
 /* Returns how many seeds of the scenario a pass requires. */
 uint32_t test_required_seeds(const struct test_scenario *scenario,
-                             bool has_composed_runs);
+                             bool has_composed_runs, bool has_quiet_runs);
 
 /* Returns how many seeds the swarm `name` runs before another scenario. */
 uint32_t test_swarm_batch_size(const char *name);

@@ -38,7 +38,7 @@ enum test_property_result {
  * reports the one of their reasons that comes last here. */
 enum test_omission {
     TEST_NOT_OMITTED,
-    OMITTED_FOR_COMPOSED,     /* Composed runs replace it. */
+    OMITTED_FOR_COMPOSED,     /* Composed or quiet runs replace it. */
     OMITTED_FOR_SHOWN_STATE,  /* It is for nodes that hide their state. */
     OMITTED_FOR_HIDDEN_STATE, /* The node hides state that it needs. */
     OMITTED_FOR_WIPES,        /* The node must not lose its disk. */
@@ -48,6 +48,7 @@ enum test_omission {
     OMITTED_FOR_CLUSTER_SIZE, /* The Raft cannot run with that many nodes. */
     OMITTED_FOR_UPGRADE,      /* The node has no version to upgrade to. */
     OMITTED_FOR_CORRUPTION,   /* The node does not detect corruption. */
+    OMITTED_FOR_BASELINE,     /* The baseline is older than it. */
     OMITTED_FOR_SET,          /* --set does not fit it. */
     TEST_OMISSIONS            /* The number of values above. */
 };

@@ -92,7 +92,8 @@ static const struct option_row options[] = {
      .type = &start_from_type,
      .offset = offsetof(struct test, start),
      .choices = start_from_choices,
-     .help = "After the required runs, begin the swarms and churn at this "
+     .help = "After the required runs, begin the swarms, churn and the quiet "
+             "runs at this "
              "seed, and the composed runs at one that follows from it; 'git' "
              "derives it from the hash of the checked-out commit. The other "
              "topics keep their seeds."},

@@ -24,6 +24,9 @@ static const struct help_line description[] = {
      "A pass says how many pairs it has reached, and which --runs tries them "
      "all. A failure of such a run names the faults that had struck. The "
      "scripts and the shipped swarms take turns with these runs."},
+    {NULL, "In a quiet run, one node is away while the others do a few things. "
+           "It returns, may crash at each sync of its recovery, and the "
+           "cluster then has to depend on it."},
     {NULL, "A pass needs the required runs: a fixed set with most topics on 3, "
            "4 and 5 nodes. 'raftsim help verdict' lists them. Without --time "
            "and --runs, the test takes as long as they need, unless it has "
@@ -155,13 +158,15 @@ const struct help_section test_page[] = {
 
 static void add_scenario(struct sim_text *text, struct test_scenario scenario)
 {
-    uint32_t seeds = test_required_seeds(&scenario, true);
+    uint32_t seeds = test_required_seeds(&scenario, true, true);
     if (seeds == 0) {
         return;
     }
     sim_text_add(text, "%s`%s`", text->size > 0 ? ", " : "", scenario.name);
     if (scenario.rank == TEST_COMPOSED) {
         sim_text_put(text, " (the remaining seeds)");
+    } else if (scenario.rank == TEST_QUIET) {
+        sim_text_put(text, " (its first seeds)");
     } else if (seeds != 3) {
         sim_text_add(text, " (%s)", sim_count(seeds, "seed").text);
     }

@@ -65,7 +65,7 @@ static void add_late_campaigns(struct sim_text *text,
     if (count > 0) {
         sim_text_add(
             text,
-            "Remark: in %s of test/composed, a working majority "
+            "Remark: in %s, a working majority "
             "without a leader began no term for five election timeouts.",
             sim_count(count, "run").text);
     }
