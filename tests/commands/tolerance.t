@@ -126,7 +126,7 @@ builds the toy Raft in that way.
   [1]
   $ unwrap <out | pick -o 'The failure of a minority stops the majority|with node . down and a majority working, [^(]*committed'
   The failure of a minority stops the majority
-  with node 1 down and a majority working, node 3 leads, but no new command was committed
+  with node 1 down and a majority working, node 2 leads, but no new command was committed
   $ raftsim run raftsim-failures/shrunk/*.json --node ./toy.so --json | members check
   "check":"progress.minority_not_tolerated"
   "check":"progress.minority_not_tolerated"
