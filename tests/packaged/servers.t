@@ -50,8 +50,9 @@ in Go depended on the length of the program's path, so this case gives that path
 ## A test shows the stale read of etcd 3.4.23 within 20 runs (long)
 
   $ needs etcd; [ "$(etcd --version | sed -n 1p)" = 'etcd Version: 3.4.23' ] || exit 80
-  $ raftsim test --no-shrink --node etcd-server --runs 20 --stop-after 1 -q 2>/dev/null | pick -o '^UNSAFE: Stale read|^FAILED'
-  UNSAFE: Stale read
+  $ raftsim test --no-shrink --node etcd-server --runs 20 --stop-after 1 -q 2>/dev/null | pick -o '^UNSAFE|test/late-replies|^FAILED'
+  UNSAFE
+  test/late-replies
   FAILED
   [1]
 
