@@ -8,6 +8,7 @@
 #include "tools/command/compose/compose.h"
 #include "tools/command/jobs/shards.h"
 #include "tools/command/verdict/schedule.h"
+#include "tools/command/verdict/topics.h"
 #include "tools/command/verdict/verdict.h"
 
 #define MAX_ENTRIES 128u

@@ -1,6 +1,7 @@
 #include "tools/command/compose/quiet.h"
 
 #include <assert.h>
+#include <cjson/cJSON.h>
 #include <stdlib.h>
 
 #include "sim/base/text.h"

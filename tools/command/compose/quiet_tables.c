@@ -118,7 +118,7 @@ static const struct quiet_phase absences[] = {
      STEPS(FIRST_WRITES(1), STEP(COMMIT_MS,
                                  OBJECT("disk", NUMBER("nodes", NODE),
                                         TEXT("fsync_errors", "100%")),
-                                 MS("for", 2 * COMMIT_MS)))},
+                                 MS("for", UINT64_C(2) * COMMIT_MS)))},
 };
 
 /* --- interludes ----------------------------------------------------------- */
@@ -237,7 +237,7 @@ static const struct quiet_phase duties[] = {
                    STEPS(STEP(CATCH_UP_MS,
                               LIST("partition", PAIR(NULL, 2, NODE),
                                    TEXT(NULL, "rest")),
-                              MS("for", 2 * LOYAL_MS)),
+                              MS("for", UINT64_C(2) * LOYAL_MS)),
                          CAMPAIGN(LOYAL_MS - 20, NODE), CAMPAIGN(40, NODE),
                          STEP(COMMIT_MS, NUMBER("crash", 1))),
                    NO_PROBE},
