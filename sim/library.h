@@ -8,13 +8,11 @@
 #ifndef SIM_LIBRARY_H
 #define SIM_LIBRARY_H
 
-#include <stdlib.h>
-#include <string.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
 
 #include "sim/answers.h"
-
-/* NOLINTBEGIN(bugprone-reserved-identifier): two underscores mark an internal
- * name, as in the rest of raftsim. Only C++ reserves such names. */
 #include "sim/configuration.h"
 #include "sim/node.h"
 
@@ -102,101 +100,10 @@ struct sim_library {
     struct sim_node_type type;
 };
 
-#define SIM_ADAPTER__HIDDEN __attribute__((visibility("hidden")))
-
-extern SIM_ADAPTER__HIDDEN struct sim_adapter *sim_adapter__current;
-
-/* Returns the node whose library is being called, for callbacks that have no
- * user pointer. Because of it, an adapter serves one thread at a time. */
-static inline struct sim_adapter *sim_adapter_current(void)
-{
-    return sim_adapter__current;
-}
-
-/* Ends the run after this step, as a violation of the contract. The first
- * reason counts. This header avoids <stdio.h>, whose names adapters may use. */
-#define SIM_ADAPTER__FAIL(self, ...)                                           \
-    (void)((self)->error[0] == '\0' &&                                         \
-           __builtin_snprintf((self)->error, sizeof(self)->error,              \
-                              __VA_ARGS__))
-
-/* --- writes --------------------------------------------------------------- */
-
-/* A crash can separate the parts of a write, but their order is fixed (see
- * struct sim_write). So saves share a write only while they come in that order,
- * and nothing is sent or applied between them. */
-
-/* Returns whether all nodes are voters for ever. Their number then follows the
- * library's own meta of each snapshot, in one byte. */
-static inline bool sim_adapter__is_fixed(const struct sim_node_type *type)
-{
-    return (type->features & SIM_FEATURE_MEMBERS) == 0 &&
-           (type->assumes & SIM_ASSUMES_FIRST_ENTRY) == 0;
-}
-
-static inline void sim_adapter__add_voters(struct sim_adapter *self,
-                                           struct sim_snapshot *snapshot)
-{
-    uint8_t *meta = (uint8_t *)malloc(snapshot->meta_size + 1);
-    if (meta == NULL) {
-        abort();
-    }
-    if (snapshot->meta_size > 0) {
-        memcpy(meta, snapshot->meta, snapshot->meta_size);
-    }
-    meta[snapshot->meta_size++] = (uint8_t)self->options.n_nodes;
-    snapshot->meta = (const uint8_t *)sim_answers_own(&self->answers, meta);
-}
-
-static inline bool sim_adapter__read_voters(const uint8_t *meta, size_t size,
-                                            struct sim_configuration *members)
-{
-    if (size == 0 || meta[size - 1] > SIM_MAX_NODES) {
-        return false;
-    }
-    memset(members, 0, sizeof *members);
-    for (uint32_t id = 1; id <= meta[size - 1]; id++) {
-        sim_set_add(&members->voters, id);
-    }
-    return true;
-}
-
-/* Makes the saves so far an output, so that the next one begins a new write.
- * Writes stand before the step's other outputs. */
-static inline void sim_adapter__end_write(struct sim_adapter *self)
-{
-    struct sim_answers *answers = &self->answers;
-    if (!answers->has_write || !self->is_created) {
-        return;
-    }
-
-    struct sim_write write = answers->write;
-    write.n_entries = (uint32_t)answers->n_written;
-    const void *entries = sim_answers__keep(
-        answers, answers->written, answers->n_written * sizeof *write.entries);
-    write.entries = (const struct sim_entry *)entries;
-    if (write.has_snapshot && sim_adapter__is_fixed(self->base.type)) {
-        sim_adapter__add_voters(self, &write.snapshot);
-    }
-
-    struct sim_output *at = sim_answers_add(answers, SIM_OUTPUT_WRITE);
-    for (; at > answers->items && at[-1].kind != SIM_OUTPUT_WRITE; at--) {
-        *at = at[-1];
-    }
-    at->kind = SIM_OUTPUT_WRITE;
-    at->write = write;
-
-    answers->has_write = false;
-    answers->first_before = answers->first_index;
-    answers->end_before = answers->end;
-}
-
-/* Returns whether the latest write has more than a term and a vote. */
-static inline bool sim_adapter__writes_log(const struct sim_adapter *self)
-{
-    return self->answers.n_written > 0 || self->answers.write.has_snapshot ||
-           self->answers.write.truncate_from > 0;
-}
+/* Makes the shared object an adapter for `table`, a `struct sim_library`. Write
+ * it once, outside of any function or namespace. It defines raftsim_node_type,
+ * and a rand() that only this shared object sees. */
+#define SIM_EXPORT_LIBRARY(table) SIM_ADAPTER__EXPORT(table)
 
 /* --- what the library's callbacks call ------------------------------------ */
 
@@ -204,826 +111,77 @@ static inline bool sim_adapter__writes_log(const struct sim_adapter *self)
  * back its user pointer. They copy what they are given. A call that breaks a
  * stated condition ends the run with an error that says so. */
 
+/* Returns the node whose library is being called, for callbacks that have no
+ * user pointer. Because of it, an adapter serves one thread at a time. */
+static inline struct sim_adapter *sim_adapter_current(void);
+
 /* Returns a number from 0 to 2^31 - 1 that follows from the run's seed. So does
  * rand(), in all code that is linked into the adapter's shared object. */
-static inline uint32_t sim_adapter_random(void *node)
-{
-    struct sim_adapter *self = (struct sim_adapter *)node;
-    return (uint32_t)sim_answers_random(&self->random_state);
-}
+static inline uint32_t sim_adapter_random(void *node);
 
 /* Asks for one call of timeout(), in place of any that was asked for before. */
-static inline void sim_adapter_set_timer(void *node, uint64_t delay_us)
-{
-    struct sim_adapter *self = (struct sim_adapter *)node;
-    self->has_new_timer = true;
-    self->timer_delay_us = delay_us;
-}
+static inline void sim_adapter_set_timer(void *node, uint64_t delay_us);
 
 /* Saves the term, and the vote in it or SIM_NONE. */
 static inline void sim_adapter_save_vote(void *node, uint64_t term,
-                                         uint32_t vote)
-{
-    struct sim_adapter *self = (struct sim_adapter *)node;
-    struct sim_answers *answers = &self->answers;
-    bool is_same_term = term == self->saved.term;
-    if (is_same_term && vote == self->saved.vote) {
-        if (!answers->has_write) { /* This still takes the disk's time. */
-            sim_answers_hard_state(answers, term, vote);
-        }
-        return;
-    }
-
-    /* A new term shares its write with the vote that follows. It may have been
-     * saved beside the old vote, which would count as a vote in that term. */
-    if (!is_same_term || self->term_write != answers->last_write ||
-        sim_adapter__writes_log(self)) {
-        sim_adapter__end_write(self);
-    }
-    sim_answers_hard_state(answers, term, vote);
-    self->saved = answers->write.hard_state;
-    self->vote_write = answers->last_write;
-    if (!is_same_term) {
-        self->term_write = answers->last_write;
-    }
-}
-
-static inline struct sim_entry
-sim_adapter__entry(uint64_t term, const void *command, size_t size)
-{
-    struct sim_entry entry;
-    memset(&entry, 0, sizeof entry);
-    entry.term = term;
-    entry.kind = size > 0 ? SIM_ENTRY_COMMAND : SIM_ENTRY_INTERNAL;
-    entry.data = (const uint8_t *)command;
-    entry.size = (uint32_t)size;
-    return entry;
-}
+                                         uint32_t vote);
 
 /* Deletes the saved entries from `index` on, which is at least 1. */
-static inline void sim_adapter_truncate(void *node, uint64_t index)
-{
-    struct sim_adapter *self = (struct sim_adapter *)node;
-    if (index == 0) {
-        SIM_ADAPTER__FAIL(self, "it deleted entry 0, but indexes count from 1");
-        return;
-    }
-    if (index <= self->answers.end &&
-        (self->answers.n_written > 0 || self->answers.write.has_snapshot)) {
-        sim_adapter__end_write(self);
-    }
-    sim_answers_truncate(&self->answers, index);
-}
+static inline void sim_adapter_truncate(void *node, uint64_t index);
 
 /* Saves an entry in place of all from `index` on, which must leave no gap. An
  * entry of size 0 is the library's own, such as a new leader's no-op. */
 static inline void sim_adapter_save_entry(void *node, uint64_t index,
                                           uint64_t term, const void *command,
-                                          size_t size)
-{
-    struct sim_adapter *self = (struct sim_adapter *)node;
-    uint64_t next = self->answers.end + 1;
-    if (index == 0 || index > next) {
-        SIM_ADAPTER__FAIL(self,
-                          "it saved entry %llu, but the next one on its disk "
-                          "is %llu",
-                          (unsigned long long)index, (unsigned long long)next);
-    } else {
-        struct sim_entry entry = sim_adapter__entry(term, command, size);
-        sim_adapter_truncate(self, index);
-        sim_answers_append(&self->answers, &entry);
-    }
-}
+                                          size_t size);
 
 /* Applies a committed entry. After each start, every entry has to be applied
  * once and in order, including those of size 0. */
 static inline void sim_adapter_apply(void *node, uint64_t index, uint64_t term,
-                                     const void *command, size_t size)
-{
-    struct sim_adapter *self = (struct sim_adapter *)node;
-    if (self->has_stray) {
-        return;
-    }
-    if (index != self->answers.told + self->answers.n_applied + 1) {
-        self->stray = sim_adapter__entry(term, NULL, 0);
-        self->stray_index = index;
-        self->has_stray = true;
-        return;
-    }
-
-    struct sim_entry entry = sim_adapter__entry(term, command, size);
-    sim_adapter__end_write(self);
-    sim_answers_apply(&self->answers, &entry);
-    self->applied_index = index;
-    self->applied_write = self->answers.last_write;
-}
+                                     const void *command, size_t size);
 
 /* Saves a snapshot, and deletes the entries before `keep_from`, which is at
  * most the index after the snapshot. If it is 0, the whole log is deleted. */
 static inline void
 sim_adapter_save_snapshot(void *node, const struct sim_snapshot *snapshot,
-                          uint64_t keep_from)
-{
-    struct sim_adapter *self = (struct sim_adapter *)node;
-    if (!self->is_created &&
-        sim_position_compare(snapshot->position, self->loaded_snapshot) == 0) {
-        return;
-    }
-    if (sim_adapter__writes_log(self)) {
-        sim_adapter__end_write(self);
-    }
-    sim_answers_snapshot(&self->answers, snapshot, keep_from);
-}
+                          uint64_t keep_from);
 
 /* Loads a snapshot into the state machine. The next entry to apply is the one
  * after it. */
 static inline void sim_adapter_restore(void *node,
-                                       const struct sim_snapshot *snapshot)
-{
-    struct sim_adapter *self = (struct sim_adapter *)node;
-    sim_answers_restore(&self->answers, snapshot->position, snapshot->image,
-                        snapshot->image_size);
-}
+                                       const struct sim_snapshot *snapshot);
 
 /* --- messages ------------------------------------------------------------- */
 
 /* A message is a sequence of numbers and byte strings. The sender puts them one
  * by one and calls sim_adapter_send(); receive() gets them in the same order.
- *
- * Numbers travel as LEB128. The message's summary follows its contents, and the
- * last byte is the size of that summary. */
-
-/* Lengthens the draft, and returns its new bytes. */
-static inline uint8_t *sim_adapter__extend(struct sim_adapter *self,
-                                           size_t size)
-{
-    while (self->draft_capacity < self->draft_size + size) {
-        self->draft = (uint8_t *)sim_answers_grow(
-            self->draft, &self->draft_capacity, self->draft_capacity, 1);
-    }
-    self->draft_size += size;
-    return self->draft + self->draft_size - size;
-}
-
-#define SIM_ADAPTER__MAX_NUMBER_SIZE ((size_t)10)
-
-/* Writes a number, and returns its end. */
-static inline uint8_t *sim_adapter__write(uint8_t *at, uint64_t number)
-{
-    for (; number >= 0x80; number >>= 7) {
-        *at++ = (uint8_t)(number | 0x80);
-    }
-    *at = (uint8_t)number;
-    return at + 1;
-}
+ */
 
 /* Adds a number to the next message. A negative one survives the casts. */
-static inline void sim_adapter_put(void *node, uint64_t number)
-{
-    struct sim_adapter *self = (struct sim_adapter *)node;
-    uint8_t *at = sim_adapter__extend(self, SIM_ADAPTER__MAX_NUMBER_SIZE);
-    self->draft_size = (size_t)(sim_adapter__write(at, number) - self->draft);
-}
+static inline void sim_adapter_put(void *node, uint64_t number);
 
 /* Adds bytes to the next message. Pointers and a struct's padding must not be
  * among them, because they differ from run to run. */
 static inline void sim_adapter_put_bytes(void *node, const void *bytes,
-                                         size_t size)
-{
-    struct sim_adapter *self = (struct sim_adapter *)node;
-    sim_adapter_put(self, size);
-    if (size > 0) {
-        memcpy(sim_adapter__extend(self, size), bytes, size);
-    }
-}
+                                         size_t size);
 
 /* Sends what was put to another node. The summary is for raftsim's checks and
  * traces; those of its fields that do not belong to its kind are ignored. */
 static inline void sim_adapter_send(void *node, uint32_t to,
-                                    const struct sim_message *summary)
-{
-    struct sim_adapter *self = (struct sim_adapter *)node;
-    enum sim_message_kind kind = summary->kind;
-    bool is_append = kind == SIM_MESSAGE_APPEND_REQUEST;
-    bool is_install = kind == SIM_MESSAGE_INSTALL_REQUEST;
-    bool has_position = is_append || is_install ||
-                        kind == SIM_MESSAGE_VOTE_REQUEST ||
-                        kind == SIM_MESSAGE_PRE_VOTE_REQUEST;
-    bool acknowledges =
-        summary->granted && (kind == SIM_MESSAGE_APPEND_RESPONSE ||
-                             kind == SIM_MESSAGE_INSTALL_RESPONSE);
-
-    /* The summary has ten numbers, and its size follows. */
-    uint8_t *start =
-        sim_adapter__extend(self, 10 * SIM_ADAPTER__MAX_NUMBER_SIZE + 1);
-    uint8_t *at = start;
-    at = sim_adapter__write(at, (uint64_t)kind);
-    at = sim_adapter__write(at, summary->term);
-    at = sim_adapter__write(
-        at, !is_append && !is_install && summary->granted ? 1 : 0);
-    at = sim_adapter__write(at, acknowledges ? summary->match_index : 0);
-    at = sim_adapter__write(at, is_append ? summary->n_entries : 0);
-    at = sim_adapter__write(at, has_position ? summary->place.term : 0);
-    at = sim_adapter__write(at, has_position ? summary->place.index : 0);
-    at = sim_adapter__write(at, is_install ? summary->offset : 0);
-    at = sim_adapter__write(at, is_install ? summary->chunk_size : 0);
-    at = sim_adapter__write(at, is_append ? summary->commit_index : 0);
-    at = sim_adapter__write(at, (uint64_t)(at - start));
-    sim_adapter__end_write(self);
-    sim_answers_send(&self->answers, to, self->draft,
-                     (size_t)(at - self->draft));
-    self->draft_size = 0;
-
-    if (kind == SIM_MESSAGE_OTHER ||
-        (is_append &&
-         summary->place.index + summary->n_entries > self->answers.end)) {
-        self->may_commit_early = true;
-    }
-}
-
-static inline uint64_t sim_adapter__read(const uint8_t **at, const uint8_t *end)
-{
-    uint64_t number = 0;
-    for (unsigned shift = 0; *at != end && shift < 64; shift += 7) {
-        uint8_t byte = *(*at)++;
-        number |= (uint64_t)(byte & 0x7f) << shift;
-        if (byte < 0x80) {
-            break;
-        }
-    }
-    return number;
-}
-
-static inline bool sim_adapter__can_get(struct sim_adapter *self, uint64_t size)
-{
-    if (size > (uint64_t)(self->unread_end - self->unread)) {
-        SIM_ADAPTER__FAIL(self, "receive() gets more from a message than its "
-                                "sender has put");
-        return false;
-    }
-    return true;
-}
+                                    const struct sim_message *summary);
 
 /* Returns the next number of the message that is being received. */
-static inline uint64_t sim_adapter_get(void *node)
-{
-    struct sim_adapter *self = (struct sim_adapter *)node;
-    return sim_adapter__can_get(self, 1)
-               ? sim_adapter__read(&self->unread, self->unread_end)
-               : 0;
-}
+static inline uint64_t sim_adapter_get(void *node);
 
 /* Returns its next byte string, aligned as by malloc() and valid until
  * receive() returns; NULL if that is empty. Sets `*size` unless that is NULL.
  */
-static inline void *sim_adapter_get_bytes(void *node, size_t *size)
-{
-    struct sim_adapter *self = (struct sim_adapter *)node;
-    uint64_t wanted = sim_adapter_get(self);
-    size_t n_bytes = sim_adapter__can_get(self, wanted) ? (size_t)wanted : 0;
-    uint8_t *copy = sim_answers_copy(self->unread, n_bytes);
-    self->unread += n_bytes;
-    if (size != NULL) {
-        *size = n_bytes;
-    }
-    return sim_answers_own(&self->answers, copy);
-}
-
-/* Returns where the summary of a message begins, or NULL if it has none. */
-static inline const uint8_t *sim_adapter__summary(const uint8_t *bytes,
-                                                  size_t size)
-{
-    return size > 0 && bytes[size - 1] < size
-               ? bytes + size - 1 - bytes[size - 1]
-               : NULL;
-}
-
-static inline void sim_adapter__classify(const uint8_t *bytes, size_t size,
-                                         struct sim_message *summary)
-{
-    const uint8_t *at = sim_adapter__summary(bytes, size);
-    memset(summary, 0, sizeof *summary);
-    if (at == NULL || *at >= SIM_MESSAGE_KIND_COUNT) {
-        return;
-    }
-    const uint8_t *end = bytes + size - 1;
-    summary->kind = (enum sim_message_kind)sim_adapter__read(&at, end);
-    summary->term = sim_adapter__read(&at, end);
-    summary->granted = sim_adapter__read(&at, end) != 0;
-    summary->match_index = sim_adapter__read(&at, end);
-    summary->n_entries = (uint32_t)sim_adapter__read(&at, end);
-    summary->place.term = sim_adapter__read(&at, end);
-    summary->place.index = sim_adapter__read(&at, end);
-    summary->offset = sim_adapter__read(&at, end);
-    summary->chunk_size = (uint32_t)sim_adapter__read(&at, end);
-    summary->commit_index = sim_adapter__read(&at, end);
-}
-
-static inline void sim_adapter__describe(const uint8_t *bytes, size_t size,
-                                         char *text)
-{
-    struct sim_message summary;
-    sim_adapter__classify(bytes, size, &summary);
-    unsigned long long entry_term = summary.place.term;
-    unsigned long long entry_index = summary.place.index;
-    int used = __builtin_snprintf(text, SIM_DESCRIPTION_SIZE, "term %llu",
-                                  (unsigned long long)summary.term);
-    char *rest = text + used;
-    size_t room = SIM_DESCRIPTION_SIZE - (size_t)used;
-
-    switch (summary.kind) {
-    case SIM_MESSAGE_PRE_VOTE_REQUEST:
-    case SIM_MESSAGE_VOTE_REQUEST:
-    case SIM_MESSAGE_INSTALL_REQUEST:
-        __builtin_snprintf(rest, room, ", last %llu/%llu", entry_term,
-                           entry_index);
-        break;
-    case SIM_MESSAGE_PRE_VOTE_RESPONSE:
-    case SIM_MESSAGE_VOTE_RESPONSE:
-        __builtin_snprintf(rest, room,
-                           summary.granted ? ", granted" : ", refused");
-        break;
-    case SIM_MESSAGE_APPEND_REQUEST:
-        __builtin_snprintf(rest, room, ", prev %llu/%llu, %u %s, commit %llu",
-                           entry_term, entry_index, summary.n_entries,
-                           summary.n_entries == 1 ? "entry" : "entries",
-                           (unsigned long long)summary.commit_index);
-        break;
-    case SIM_MESSAGE_APPEND_RESPONSE:
-    case SIM_MESSAGE_INSTALL_RESPONSE:
-        __builtin_snprintf(rest, room,
-                           summary.granted ? ", match %llu" : ", refused",
-                           (unsigned long long)summary.match_index);
-        break;
-    case SIM_MESSAGE_TIMEOUT_NOW:
-    case SIM_MESSAGE_READ_REQUEST:
-    case SIM_MESSAGE_READ_RESPONSE:
-    case SIM_MESSAGE_OTHER:
-    case SIM_MESSAGE_KIND_COUNT:
-        break;
-    }
-}
-
-/* --- the state that is shown ---------------------------------------------- */
-
-/* A library that blocks in a save runs ahead of its disk here, because the save
- * returns at once. What it could not have done yet is not shown yet. */
-
-static inline bool sim_adapter__waits_for(const struct sim_adapter *self,
-                                          uint64_t write_id)
-{
-    return self->answers.waits && self->answers.last_durable < write_id;
-}
-
-/* Returns the state as the library has it. */
-static inline struct sim_view sim_adapter__view(const struct sim_adapter *self)
-{
-    struct sim_view view;
-    memset(&view, 0, sizeof view);
-    view.hard_state = self->saved;
-    self->library->inspect(self, &view);
-    return view;
-}
-
-static inline bool sim_adapter__may_lead(const struct sim_adapter *self,
-                                         const struct sim_view *view)
-{
-    return (self->base.type->shows & SIM_SHOWS_ROLE) != 0
-               ? view->role == SIM_LEADER
-               : self->saved.vote == self->options.id && !self->hears_leader;
-}
-
-/* A leader can count a copy that its disk does not have yet if it is the only
- * voter, or sends entries before it saves them. Its new commit index then waits
- * for the disk. */
-static inline void sim_adapter__hold_commit(struct sim_adapter *self)
-{
-    struct sim_view view = sim_adapter__view(self);
-    if (view.commit_index != self->commit_index) {
-        bool is_early =
-            self->may_commit_early && sim_adapter__may_lead(self, &view);
-        self->commit_index = view.commit_index;
-        self->commit_write = is_early ? self->answers.last_write : 0;
-    }
-    if (!sim_adapter__waits_for(self, self->commit_write)) {
-        self->shown_commit_index = view.commit_index;
-    } else if (self->answers.told > self->shown_commit_index) {
-        self->shown_commit_index = self->answers.told;
-    }
-}
-
-/* Returns whether the only voter leads by a vote that is not durable yet. */
-static inline bool sim_adapter__leads_early(const struct sim_adapter *self,
-                                            const struct sim_view *view)
-{
-    return sim_adapter__may_lead(self, view) && self->may_be_alone &&
-           sim_adapter__waits_for(self, self->vote_write);
-}
-
-static inline void sim_adapter__inspect(const struct sim_node *base,
-                                        struct sim_view *view)
-{
-    const struct sim_adapter *self = (const struct sim_adapter *)base;
-    if (self->error[0] != '\0') {
-        return;
-    }
-    sim_adapter__current = (struct sim_adapter *)base;
-    self->library->inspect(self, view);
-    if (sim_adapter__leads_early(self, view)) {
-        view->role = SIM_CANDIDATE;
-        view->leader = SIM_NONE;
-    }
-    if (sim_adapter__waits_for(self, self->commit_write)) {
-        view->commit_index = self->shown_commit_index;
-    }
-    if (self->answers.n_applied > 0) {
-        view->last_applied = self->answers.told;
-    }
-}
-
-/* Ends the step's answers. Applied entries wait only for the writes before the
- * last of them, and one that is out of order follows the others to the checker.
- */
-static inline void sim_adapter__answer(struct sim_adapter *self,
-                                       struct sim_outputs *outputs)
-{
-    struct sim_answers *answers = &self->answers;
-    sim_adapter__end_write(self);
-    sim_answers__tell(answers);
-    if (answers->told == answers->to_tell &&
-        answers->told + answers->n_applied == self->applied_index) {
-        answers->to_tell = self->applied_index;
-        answers->told_after = self->applied_write;
-        sim_answers__tell(answers);
-    }
-
-    if (self->has_stray && answers->n_applied == 0) {
-        struct sim_output *output = sim_answers_add(answers, SIM_OUTPUT_APPLY);
-        output->apply.first_index = self->stray_index;
-        output->apply.entries = &self->stray;
-        output->apply.n_entries = 1;
-        self->has_stray = false;
-    }
-    sim_answers_end(answers, outputs);
-}
-
-/* --- steps ---------------------------------------------------------------- */
-
-static inline void sim_adapter__start(struct sim_adapter *self)
-{
-    if (self->library->tick != NULL) { /* Machines do not tick in unison. */
-        sim_adapter_set_timer(self, sim_adapter_random(self) % self->tick_us);
-    }
-    if (self->library->start != NULL) {
-        self->library->start(self);
-    }
-}
-
-static inline void sim_adapter__receive(struct sim_adapter *self,
-                                        const struct sim_input *input)
-{
-    self->unread = input->message.bytes;
-    self->unread_end = sim_adapter__summary(self->unread, input->message.size);
-    if (self->unread_end != NULL) {
-        uint8_t kind = *self->unread_end; /* The summary begins with it. */
-        self->hears_leader = kind == SIM_MESSAGE_APPEND_REQUEST ||
-                             kind == SIM_MESSAGE_INSTALL_REQUEST;
-        self->library->receive(self, input->message.from);
-    } else {
-        SIM_ADAPTER__FAIL(self, "a message is not from sim_adapter_send()");
-    }
-    self->unread_end = self->unread;
-}
-
-static inline void sim_adapter__propose(struct sim_adapter *self,
-                                        const struct sim_input *input)
-{
-    uint64_t tag = input->proposal.tag;
-    size_t limit = self->library->max_command_bytes;
-    struct sim_view view = sim_adapter__view(self);
-    if (limit != 0 && input->proposal.size > limit) {
-        sim_answers_reject(&self->answers, tag, SIM_NEVER_SO, SIM_NONE);
-        return;
-    }
-    if (sim_adapter__leads_early(self, &view)) {
-        sim_answers_reject(&self->answers, tag, SIM_NOT_LEADER, SIM_NONE);
-        return;
-    }
-
-    struct sim_position position;
-    position.term = view.hard_state.term;
-    position.index = self->library->propose(self, input->proposal.data,
-                                            input->proposal.size);
-    if (position.index != 0) {
-        sim_answers_accept(&self->answers, tag, position);
-    } else if (view.role == SIM_LEADER) {
-        sim_answers_reject(&self->answers, tag, SIM_LATER, SIM_NONE);
-    } else {
-        sim_answers_reject(&self->answers, tag, SIM_NOT_LEADER, view.leader);
-    }
-}
-
-static inline void sim_adapter__dispatch(struct sim_adapter *self,
-                                         const struct sim_input *input)
-{
-    const struct sim_library *library = self->library;
-    switch (input->kind) {
-    case SIM_INPUT_START:
-        sim_adapter__start(self);
-        break;
-    case SIM_INPUT_MESSAGE:
-        sim_adapter__receive(self, input);
-        break;
-    case SIM_INPUT_TIMER:
-        if (library->tick != NULL) {
-            library->tick(self);
-            sim_adapter_set_timer(self, self->tick_us);
-        } else {
-            library->timeout(self);
-        }
-        break;
-    case SIM_INPUT_WRITTEN:
-        sim_answers_written(&self->answers, input->written.write_id);
-        if (library->written != NULL) {
-            library->written(self, input->written.write_id);
-        }
-        break;
-    case SIM_INPUT_PROPOSAL:
-        sim_adapter__propose(self, input);
-        break;
-    case SIM_INPUT_SESSION:
-    case SIM_INPUT_CHANGE:
-    case SIM_INPUT_TRANSFER:
-    case SIM_INPUT_READ:
-    case SIM_INPUT_SNAPSHOT:
-    case SIM_INPUT_FAILED:
-        if (library->request != NULL) {
-            library->request(self, input);
-        } else {
-            SIM_ADAPTER__FAIL(self, "its features need request()");
-        }
-        break;
-    }
-}
-
-static inline enum sim_node_status
-sim_adapter__step(struct sim_node *base, const struct sim_input *input,
-                  struct sim_outputs *outputs)
-{
-    struct sim_adapter *self = (struct sim_adapter *)base;
-    if (self->error[0] != '\0') {
-        return SIM_NODE_REFUSED;
-    }
-    sim_adapter__current = self;
-    if (input->kind == SIM_INPUT_START) { /* Its answers began in create(). */
-        self->started_us = input->now_us;
-    } else {
-        sim_answers_begin(&self->answers);
-    }
-    self->now_us = input->now_us - self->started_us;
-    self->hears_leader = false;
-
-    sim_adapter__dispatch(self, input);
-
-    if (self->has_new_timer) {
-        sim_answers_timer(&self->answers, input->now_us + self->timer_delay_us);
-        self->has_new_timer = false;
-    }
-    sim_adapter__answer(self, outputs);
-    sim_adapter__hold_commit(self);
-    return self->error[0] == '\0' ? SIM_NODE_OK : SIM_NODE_REFUSED;
-}
-
-static inline const char *sim_adapter__reason(const struct sim_node *base)
-{
-    return ((const struct sim_adapter *)base)->error;
-}
-
-/* --- starts and crashes --------------------------------------------------- */
-
-/* Returns the function that the library lacks, or NULL. */
-static inline const char *sim_adapter__lack(const struct sim_library *library)
-{
-    bool has_one_timer = (library->timeout == NULL) != (library->tick == NULL);
-    return library->create == NULL    ? "create()"
-           : library->destroy == NULL ? "destroy()"
-           : library->receive == NULL ? "receive()"
-           : library->propose == NULL ? "propose()"
-           : library->inspect == NULL ? "inspect()"
-           : !has_one_timer           ? "either timeout() or tick()"
-                                      : NULL;
-}
-
-/* Returns a field that inspect() has to set but leaves alone, or NULL. */
-static inline const char *sim_adapter__unset(const struct sim_adapter *self)
-{
-    const uint32_t unset = 0xa5a5a5a5;
-    struct sim_view view;
-    memset(&view, 0xa5, sizeof view);
-    self->library->inspect(self, &view);
-    return memcmp(&view.role, &unset, sizeof view.role) == 0 ? "role"
-           : (uint32_t)view.hard_state.term == unset         ? "hard_state.term"
-           : view.hard_state.vote == unset                   ? "hard_state.vote"
-           : view.leader == unset                            ? "leader"
-           : (uint32_t)view.commit_index == unset            ? "commit_index"
-                                                             : NULL;
-}
-
-static inline bool sim_adapter__is_on_disk(const struct sim_image *disk,
-                                           uint64_t index,
-                                           const struct sim_entry *entry)
-{
-    if (index < disk->first_index ||
-        index - disk->first_index >= disk->n_entries) {
-        return false;
-    }
-    const struct sim_entry *old = &disk->entries[index - disk->first_index];
-    return old->term == entry->term && old->size == entry->size &&
-           (old->size == 0 || memcmp(old->data, entry->data, old->size) == 0);
-}
-
-/* A library may save its state again while it is loaded. This removes from the
- * write of create() what the disk has already, lest a crash lose that. */
-static inline void sim_adapter__trim_write(struct sim_adapter *self,
-                                           const struct sim_image *disk)
-{
-    struct sim_answers *answers = &self->answers;
-    struct sim_write *write = &answers->write;
-    size_t n_same = 0;
-    while (n_same < answers->n_written &&
-           sim_adapter__is_on_disk(disk, write->first_index + n_same,
-                                   &answers->written[n_same])) {
-        n_same++;
-    }
-    if (n_same > 0) {
-        answers->n_written -= n_same;
-        memmove(answers->written, answers->written + n_same,
-                answers->n_written * sizeof *answers->written);
-        write->first_index += n_same;
-        write->truncate_from =
-            write->first_index <= answers->end_before ? write->first_index : 0;
-    }
-}
-
-/* Reports mistakes of the adapter that would look like bugs of the library, and
- * saves that no start may make. */
-static inline void sim_adapter__check(struct sim_adapter *self,
-                                      const struct sim_image *disk)
-{
-    const char *unset =
-        self->library->type.shows == 0 ? sim_adapter__unset(self) : NULL;
-    if (unset != NULL) {
-        SIM_ADAPTER__FAIL(self, "inspect() has to set view->%s", unset);
-    } else if (self->saved.term > disk->hard_state.term ||
-               self->answers.end > self->answers.end_before) {
-        SIM_ADAPTER__FAIL(self,
-                          "create() adds to the disk; do that in start()");
-    } else if (self->saved.term == disk->hard_state.term &&
-               self->saved.vote == SIM_NONE &&
-               disk->hard_state.vote != SIM_NONE) {
-        SIM_ADAPTER__FAIL(self, "create() erases the saved vote, so the node "
-                                "could vote again after another restart");
-    } else if (self->tick_us == 0) {
-        SIM_ADAPTER__FAIL(self, "tick_us has to be at least 1");
-    }
-}
-
-static inline void sim_adapter__destroy(struct sim_node *base)
-{
-    struct sim_adapter *self = (struct sim_adapter *)base;
-    sim_adapter__current = self;
-    if (self->raft != NULL) {
-        self->library->destroy(self);
-    }
-    sim_adapter__current = NULL;
-    sim_answers_free(&self->answers);
-    free(self->draft);
-    free(self);
-}
-
-static inline struct sim_node *sim_adapter__create(
-    const struct sim_node_type *type, const struct sim_library *library,
-    const struct sim_node_options *options, const struct sim_image *image)
-{
-    struct sim_adapter *self = (struct sim_adapter *)calloc(1, sizeof *self);
-    if (self == NULL) {
-        return NULL;
-    }
-    uint64_t tick_ms = options->heartbeat_interval_us / 5 / 1000;
-    self->base.type = type;
-    self->library = library;
-    self->options = *options;
-    self->tick_us = (tick_ms > 0 ? tick_ms : 1) * 1000;
-    self->random_state = options->random_seed;
-    self->saved = image->hard_state;
-    self->may_be_alone = options->n_nodes == 1 || type->bootstrap != NULL;
-    self->may_commit_early = self->may_be_alone;
-    sim_answers_init(&self->answers, image, library->written == NULL);
-    sim_answers_begin(&self->answers);
-
-    const char *lack = sim_adapter__lack(library);
-    if (lack != NULL) { /* Only a step can give a reason. */
-        SIM_ADAPTER__FAIL(self, "its struct sim_library needs %s", lack);
-        return &self->base;
-    }
-
-    struct sim_image disk = *image;
-    if (sim_adapter__is_fixed(type) && disk.snapshot.meta_size > 0) {
-        disk.snapshot.meta_size--;
-    }
-    self->loaded_snapshot = disk.snapshot.position;
-    sim_adapter__current = self;
-    self->raft = library->create(self, &disk);
-    if (self->raft == NULL) {
-        sim_adapter__destroy(&self->base);
-        return NULL;
-    }
-    self->is_created = true;
-    sim_adapter__check(self, image);
-    sim_adapter__trim_write(self, image);
-    sim_adapter__end_write(self);
-    return &self->base;
-}
-
-/* --- the shared object ---------------------------------------------------- */
-
-/* Returns the library's node type, without create(). */
-static inline struct sim_node_type
-sim_adapter__type(const struct sim_library *library)
-{
-    struct sim_node_type type = library->type;
-    type.abi = SIM_NODE_ABI;
-    type.size = sizeof type;
-    type.name = library->name;
-    type.assumes |= SIM_ASSUMES_SEVERAL_WRITES | SIM_ASSUMES_OWN_APPLY_ORDER;
-    if (library->tick != NULL) {
-        type.assumes |= SIM_ASSUMES_TICKS;
-    }
-    if (library->written != NULL) {
-        type.assumes |= SIM_ASSUMES_LATE_MESSAGES;
-    }
-    if (sim_adapter__is_fixed(&type)) {
-        type.bootstrap = NULL;
-        type.snapshot_configuration = sim_adapter__read_voters;
-    }
-    if (type.shows == 0) {
-        type.shows = SIM_SHOWS_ROLE | SIM_SHOWS_HARD_STATE | SIM_SHOWS_LEADER |
-                     SIM_SHOWS_COMMIT_INDEX;
-    }
-    type.step = sim_adapter__step;
-    type.inspect = sim_adapter__inspect;
-    type.destroy = sim_adapter__destroy;
-    type.classify = sim_adapter__classify;
-    type.describe = sim_adapter__describe;
-    type.reason = sim_adapter__reason;
-    return type;
-}
-
-/* C++ runs initializers in the order of their file, so there the table may be
- * computed by a function. */
-#ifdef __cplusplus
-#define SIM_ADAPTER__ON_LOAD(function)                                         \
-    static const bool sim_adapter__is_loaded = (function(), true)
-#else
-#define SIM_ADAPTER__ON_LOAD(function)                                         \
-    __attribute__((constructor)) static void sim_adapter__on_load(void)        \
-    {                                                                          \
-        function();                                                            \
-    }                                                                          \
-    struct sim_adapter /* This takes the caller's semicolon. */
-#endif
-
-/* Makes the shared object an adapter for `table`, a `struct sim_library`. Write
- * it once, outside of any function or namespace. It defines raftsim_node_type,
- * and a rand() that only this shared object sees. */
-#define SIM_EXPORT_LIBRARY(table)                                              \
-    struct sim_adapter *sim_adapter__current;                                  \
-    __attribute__((                                                            \
-        visibility("default"))) struct sim_node_type raftsim_node_type;        \
-    __attribute__((weak)) SIM_ADAPTER__HIDDEN int sim_adapter__rand(           \
-        void) __asm__("rand");                                                 \
-    int sim_adapter__rand(void)                                                \
-    {                                                                          \
-        struct sim_adapter *node = sim_adapter_current();                      \
-        return node != NULL ? (int)sim_adapter_random(node) : 0;               \
-    }                                                                          \
-    static struct sim_node *sim_adapter__new(                                  \
-        const struct sim_node_options *options, const struct sim_image *image) \
-    {                                                                          \
-        return sim_adapter__create(&raftsim_node_type, &(table), options,      \
-                                   image);                                     \
-    }                                                                          \
-    static void sim_adapter__export(void)                                      \
-    {                                                                          \
-        raftsim_node_type = sim_adapter__type(&(table));                       \
-        raftsim_node_type.create = sim_adapter__new;                           \
-    }                                                                          \
-    SIM_ADAPTER__ON_LOAD(sim_adapter__export)
+static inline void *sim_adapter_get_bytes(void *node, size_t *size);
 
 #ifdef __cplusplus
 }
 #endif
 
-/* NOLINTEND(bugprone-reserved-identifier) */
+#include "sim/library_internal.h" /* IWYU pragma: export */
 
 #endif

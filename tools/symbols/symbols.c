@@ -19,14 +19,26 @@ bool symbols_is_of_system(const char *path)
 {
     static const char *const beginnings[] = {"/lib/", "/lib32/", "/lib64/",
                                              "linux-vdso."};
-    static const char *const parts[] = {
-        "/usr/lib/",         "/usr/lib64/",       "/usr/include/",
-        "/include/c++/",     "/rustc/",           "/rust/deps/",
-        "/usr/src/rustc",    "/library/core/",    "/library/std/",
-        "/library/alloc/",   "/usr/share/go-",    "/usr/local/go/",
-        "/raftsim/native.h", "/sim/answers.h",    "/sim/configuration.h",
-        "/sim/node.h",       "/include/raftsim/", "/native/native.h",
-        "/sim/library.h"};
+    static const char *const parts[] = {"/usr/lib/",
+                                        "/usr/lib64/",
+                                        "/usr/include/",
+                                        "/include/c++/",
+                                        "/rustc/",
+                                        "/rust/deps/",
+                                        "/usr/src/rustc",
+                                        "/library/core/",
+                                        "/library/std/",
+                                        "/library/alloc/",
+                                        "/usr/share/go-",
+                                        "/usr/local/go/",
+                                        "/raftsim/native.h",
+                                        "/sim/answers.h",
+                                        "/sim/configuration.h",
+                                        "/sim/node.h",
+                                        "/include/raftsim/",
+                                        "/native/native.h",
+                                        "/sim/library.h",
+                                        "/sim/library_internal.h"};
     for (size_t i = 0; i < sizeof beginnings / sizeof *beginnings; i++) {
         if (strncmp(path, beginnings[i], strlen(beginnings[i])) == 0) {
             return true;
