@@ -394,6 +394,7 @@ static void name_input(const struct sim_recorder *rec, uint32_t record,
 
 static void blame_violation(const struct sim_recorder *rec,
                             const struct sim_why_story *story,
+                            const struct sim_violation *violation,
                             struct sim_blame *blame)
 {
     const struct sim_why_line *line = &story->breach;
@@ -401,7 +402,7 @@ static void blame_violation(const struct sim_recorder *rec,
     struct sim_evidence evidence;
     const struct sim_rule *rule = sim_rules_show(
         rec, line->record, is_message ? line->number : REC_NONE, &evidence);
-    if (rule == NULL) {
+    if (rule == NULL || !why__can_cause(rule, line->step, violation)) {
         return;
     }
     blame->rule = rule->name;
@@ -570,7 +571,7 @@ void sim_why_blame(const struct sim_recorder *rec,
 {
     *blame = (struct sim_blame){.rule = NULL};
     if (story->has_breach) {
-        blame_violation(rec, story, blame);
+        blame_violation(rec, story, violation, blame);
     }
     if (!blame->led_there && violation != NULL &&
         violation->property != SIM_PROGRESS) {

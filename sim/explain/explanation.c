@@ -435,7 +435,7 @@ static void walk_back(struct why_walk *walk,
     if (violation != NULL) {
         walk->violating_node =
             violation->n_nodes > 0 ? violation->nodes[0] : SIM_NONE;
-        walk->explains_stall = violation->property == SIM_PROGRESS;
+        walk->violation = violation;
         why__find_roots(walk, violation, evidence);
     } else {
         add_last_step(walk);

@@ -351,6 +351,35 @@ Test(blame, a_log_that_changes)
     EXPECT_ROWS(rows);
 }
 
+Test(blame, an_earlier_breach_counts_only_if_it_can_lead_to_the_violation)
+{
+    static const struct row rows[] = {
+        {"a second vote does not make logs differ",
+         {ELECTED, "1 l 1 1 1 0 >2", "2 f 1 3 1 0", "1 l 1 1 11 0 >2",
+          "2 f 1 3 1A 0"},
+         SIM_CHECK_DIFFERENT_ENTRY,
+         "no rule, node 2: append 2 in 0..7"},
+    };
+    EXPECT_ROWS(rows);
+}
+
+Test(blame, each_rule_can_lead_to_the_checks_that_prove_it_broken)
+{
+    const struct sim_rule *rule;
+    for (size_t i = 0; (rule = sim_rule_at(i)) != NULL; i++) {
+        for (size_t k = 0; k < SIM_RULE_MAX_CHECKS; k++) {
+            enum sim_check check = rule->checks[k].check;
+            const struct sim_violation violation = {
+                .property = sim_check_property(check), .step = 2};
+            if (rule->checks[k].how != NULL &&
+                strstr(sim_check_name(check), "contract.") == NULL) {
+                cr_expect(why__can_cause(rule, 1, &violation), "%s",
+                          rule->name);
+            }
+        }
+    }
+}
+
 Test(blame, entries_under_a_snapshot_are_not_said_to_be_deleted)
 {
     static const struct {
