@@ -4,6 +4,7 @@
 #define TOOLS_CRASHES_MARKS_H
 
 #define ASAN_ERROR "AddressSanitizer: "
+#define LSAN_ERROR "LeakSanitizer: "
 #define UBSAN_ERROR "runtime error: "
 #define GO_PANIC "panic: "
 #define PYTHON_TRACEBACK "Traceback (most recent call last)"

@@ -52,6 +52,21 @@ bool symbols_is_of_system(const char *path)
     return false;
 }
 
+bool symbols_is_runtime(const char *path)
+{
+    static const char *const names[] = {
+        "libc.so", "libm.so",  "libpthread",  "libgcc_s", "libstdc++", "libc++",
+        "libasan", "libubsan", "libclang_rt", "ld-linux", "linux-vdso"};
+    const char *slash = strrchr(path, '/');
+    const char *name = slash != NULL ? slash + 1 : path;
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        if (strncmp(name, names[i], strlen(names[i])) == 0) {
+            return true;
+        }
+    }
+    return strcmp(name, "raftsim") == 0;
+}
+
 static struct source_frames look_up(const char *path, uint64_t address)
 {
     struct frame_list list = symbols__read(path, address);
@@ -126,6 +141,16 @@ struct source_frames symbols_in_process(uintptr_t address)
     return symbols_in_file(search.path[0] != '\0' ? search.path
                                                   : "/proc/self/exe",
                            address - search.bias);
+}
+
+struct source_frames symbols_in_library(uintptr_t address)
+{
+    struct file_search search = {address, .path = ""};
+    dl_iterate_phdr(search_file, &search);
+    if (search.path[0] == '\0' || symbols_is_runtime(search.path)) {
+        return (struct source_frames){.count = 0};
+    }
+    return symbols_in_file(search.path, address - search.bias);
 }
 
 struct symbol_search {

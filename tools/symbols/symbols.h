@@ -41,6 +41,9 @@ struct source_frames symbols_in_file(const char *path, uint64_t address);
  * not within the program or one of its loaded libraries. */
 struct source_frames symbols_in_process(uintptr_t address);
 
+/* The same, but returns no frame for the program itself, or for a runtime. */
+struct source_frames symbols_in_library(uintptr_t address);
+
 /* A zeroed list is empty. Its owner frees `items`. */
 struct symbol_addresses {
     uintptr_t *items;
@@ -57,6 +60,10 @@ bool symbols_has_source(const char *path);
 /* Returns whether a source or a library belongs to the system or to the runtime
  * of a language, or is a header that raftsim gives to users. */
 bool symbols_is_of_system(const char *path);
+
+/* Returns whether an ELF file is raftsim, or the runtime of C, C++ or a
+ * sanitizer. Another library of the system may be the Raft under test. */
+bool symbols_is_runtime(const char *path);
 
 /* Returns NULL if files can be read. Otherwise all frames lack a function and a
  * line, and it returns a clause for the user, such as "libdw is missing;

@@ -174,6 +174,9 @@ static const char *action_of(const struct child_end *end)
         return "overflows its stack";
     case CRASH_HANG:
         return "hangs";
+    case CRASH_LEAK:
+        return "leaks memory that it allocates";
+    case CRASH_GAVE_UP:
     case CRASH_FAILED_ALLOCATION:
     case CRASH_MEMORY_LIMIT:
     case CRASH_UNKNOWN:
@@ -287,7 +290,7 @@ struct crash crash_read(const struct child_end *end)
     struct crash_report report = {.message = "",
                                   .signature = "",
                                   .first_line = crash_record_n_lines(record)};
-    if (is_deliberate(end)) {
+    if (is_deliberate(end) && record->cause != CRASH_LEAK) {
         report = crash_report_read(memory, record);
     }
     crash.message = report.message;
@@ -310,6 +313,14 @@ struct crash crash_read(const struct child_end *end)
     diagnosis->statement.allocated = shown_briefly(
         memory, report.allocated, "The memory was allocated here");
     diagnosis__warn_of_edits(diagnosis, NULL);
+    if (record->cause == CRASH_LEAK) {
+        if (diagnosis->hint == NULL) {
+            diagnosis->hint = "A leak fails a scenario only with "
+                              "ASAN_OPTIONS=detect_leaks=1.";
+        }
+        crash.site = diagnosis__copy(memory, record->leak_site);
+        return crash;
+    }
     add_printed_of(diagnosis, record, report.first_line, call.node);
 
     struct sim_text site = {0};

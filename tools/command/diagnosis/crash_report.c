@@ -9,8 +9,6 @@
 #include "tools/crashes/traceback.h"
 #include "tools/symbols/symbols.h"
 
-#define COUNT(array) (sizeof(array) / sizeof *(array))
-
 static bool begins_with(const char *text, const char *beginning)
 {
     return strncmp(text, beginning, strlen(beginning)) == 0;
@@ -29,27 +27,11 @@ static void add_frame(struct diagnosis_memory *memory,
     }
 }
 
-/* Another library of the system may be the Raft under test. */
-static bool is_runtime(const char *path)
-{
-    static const char *const names[] = {
-        "libc.so", "libm.so",  "libpthread",  "libgcc_s", "libstdc++", "libc++",
-        "libasan", "libubsan", "libclang_rt", "ld-linux", "linux-vdso"};
-    const char *slash = strrchr(path, '/');
-    const char *name = slash != NULL ? slash + 1 : path;
-    for (size_t i = 0; i < COUNT(names); i++) {
-        if (begins_with(name, names[i])) {
-            return true;
-        }
-    }
-    return strcmp(name, "raftsim") == 0;
-}
-
 void crash_report_add_frames(struct diagnosis_memory *memory, const char *path,
                              uint64_t address,
                              struct diagnosis_location *location)
 {
-    if (is_runtime(path)) {
+    if (symbols_is_runtime(path)) {
         return;
     }
     struct source_frames frames = symbols_in_file(path, address);

@@ -16,6 +16,7 @@
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/guard/leaks.h"
 #include "tools/command/load/consent.h"
 #include "tools/command/load/server_copy.h"
 #include "tools/command/program/program.h"
@@ -442,6 +443,7 @@ enum exit_code artifact_load_node(struct artifact *artifact, const char *path,
     enum exit_code code =
         good ? run_request_load(request, artifact->node, path, line, type)
              : EXIT_BAD_INPUT;
+    leaks_seek(artifact->failure.site);
     if (code != EXIT_AS_EXPECTED) {
         return code;
     }

@@ -9,6 +9,7 @@
 #include "sim/base/text.h"
 #include "sim/base/utf8.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/guard/leaks.h"
 
 /* So many callers get past a setter, and past the helper that calls it. */
 #define MAX_CALLERS 3u
@@ -189,7 +190,7 @@ static void identify_crash(struct identity *identity, const struct failure *id,
     if (stack == NULL || failure_is_hang(id) || failure_is_hung_program(id)) {
         return;
     }
-    set_place(identity, stack, MAX_CALLERS_OF_CRASH);
+    set_place(identity, stack, leaks_is_site(name) ? 0 : MAX_CALLERS_OF_CRASH);
 
     /* The name has the callers of a helper, such as a logger's panic. */
     struct sim_text statements = {0};

@@ -93,7 +93,8 @@ static struct pool_limits limits_of(const struct isolated_work *work)
 
 static bool has_died(const struct child_end *end)
 {
-    return !end->returned && end->kind != CHILD_NOT_STARTED;
+    bool gave_up = end->record != NULL && end->record->cause == CRASH_GAVE_UP;
+    return !end->returned && !gave_up && end->kind != CHILD_NOT_STARTED;
 }
 
 /* The client of a pool with one job. */
@@ -119,7 +120,7 @@ static void take_end(struct pool_client *self, uint32_t job,
 {
     struct waiter *waiter = (struct waiter *)self;
     (void)job;
-    waiter->end = (struct child_end){end->kind, end->code, end->returned,
+    waiter->end = (struct child_end){end->kind, end->code, !has_died(end),
                                      .complaint = ""};
     if (has_died(end)) {
         *waiter->death = death_read(end);
@@ -251,8 +252,7 @@ void death_print(const struct artifact *artifact, const struct death *death,
             "with the failure:\n\n%s",
             artifact->last_steps);
     }
-    fprintf(out, "\n  The node %s%s: %s\n",
-            failure_is_hang(&death->failure) ? "hung" : "ended its process",
+    fprintf(out, "\n  The node %s%s: %s\n", death_verb(death),
             artifact->failure.type == FAILURE_DIED ? " again" : "", death->how);
     death_print_diagnosis(death, out);
     bool is_same_site =

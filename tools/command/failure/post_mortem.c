@@ -7,6 +7,7 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/diagnosis/crash.h"
+#include "tools/command/guard/leaks.h"
 #include "tools/command/process/crash_record.h"
 
 /* This many of the lines that the node printed are shown. */
@@ -35,6 +36,9 @@ static void read_crash(struct death *death, const struct child_end *end,
 
     if (record->cause == CRASH_HANG) {
         sim_text_add(how, " for %s", sim_seconds_cut(record->limit, 3).text);
+    } else if (record->cause == CRASH_LEAK) {
+        *how = sim_text_in(death->how, sizeof death->how);
+        sim_text_put(how, "LeakSanitizer found it after destroy()");
     } else if (record->cause == CRASH_FAILED_ALLOCATION) {
         sim_text_add(how,
                      " after an allocation had failed, with --max-memory "
@@ -78,12 +82,19 @@ struct death death_read(const struct child_end *end)
     return death;
 }
 
+const char *death_verb(const struct death *death)
+{
+    if (leaks_is_site(death->failure.site)) {
+        return "leaked memory";
+    }
+    return failure_is_hang(&death->failure) ? "hung" : "ended its process";
+}
+
 const char *death_describe(const struct death *death,
                            char message[DEATH_TEXT_SIZE])
 {
     const struct sim_whereabouts *at = &death->at;
-    const char *verb =
-        failure_is_hang(&death->failure) ? "hung" : "ended its process";
+    const char *verb = death_verb(death);
     struct sim_text text = sim_text_in(message, DEATH_TEXT_SIZE);
     if (at->node != SIM_NONE) {
         sim_text_add(&text, "node %" PRIu32 " %s", at->node, verb);

@@ -32,6 +32,9 @@ struct death {
 /* Reads the end of a process, with its crash record if it has one. */
 struct death death_read(const struct child_end *end);
 
+/* Returns what the node did, such as "hung". */
+const char *death_verb(const struct death *death);
+
 /* Writes and returns a text such as "node 2 ended its process in step 812
  * at 1.203412 s: killed by SIGABRT". */
 const char *death_describe(const struct death *death,

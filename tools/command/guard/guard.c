@@ -21,6 +21,7 @@
 #include "sim/world/monitor.h"
 #include "tools/command/cli/command.h"
 #include "tools/command/cli/output.h"
+#include "tools/command/guard/leaks.h"
 #include "tools/command/guard/loop.h"
 #include "tools/command/guard/prints.h"
 #include "tools/command/guard/stack.h"
@@ -372,6 +373,7 @@ static void begin_run(void)
         record->thread = gettid();
         guard.stack_base = (uintptr_t)__builtin_frame_address(0);
         prints_capture();
+        leaks_begin_run();
         errno = 0;
     }
 }
@@ -447,6 +449,7 @@ void guard_unload(void)
 {
     free(guard.adapter);
     guard.adapter = NULL;
+    leaks_seek("");
 }
 
 const struct crash_record *guard_record(void)
@@ -463,6 +466,14 @@ void guard_report_to_parent(void)
 bool guard_has_parent(void)
 {
     return guard.has_parent;
+}
+
+void guard_give_up(void)
+{
+    crash_record_own()->cause = CRASH_GAVE_UP;
+    fflush(NULL);
+    end_thread(CHILD_EXITED, EXIT_BAD_INPUT);
+    _exit(EXIT_BAD_INPUT);
 }
 
 void guard_confine_to_thread(struct child_end *end, _Atomic bool *has_ended)

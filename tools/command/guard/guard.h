@@ -25,6 +25,9 @@ const struct crash_record *guard_record(void);
 void guard_report_to_parent(void);
 bool guard_has_parent(void); /* Returns whether that was called. */
 
+/* Ends the work with EXIT_BAD_INPUT, which is not taken for a node's death. */
+_Noreturn void guard_give_up(void);
+
 /* Has a fatal signal call `last_words`, which has to be safe in its handler,
  * before it ends the process. If an adapter hangs or exits, that gets 0.
  * Handled or ignored signals stay so. */

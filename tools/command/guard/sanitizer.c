@@ -14,6 +14,7 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/guard/lsan.h"
 #include "tools/command/guard/ubsan.h"
 #include "tools/command/process/child.h"
 #include "tools/command/process/pool.h"
@@ -30,8 +31,8 @@
     "halt_on_error=1:abort_on_error=1:symbolize=0:color=never:handle_segv=0:"  \
     "handle_sigbus=0:handle_sigfpe=0:use_sigaltstack=0"
 
-/* A leak shows only when a worker ends, so it belongs to no run. */
-#define ASAN_OPTIONS OPTIONS ":detect_leaks=0:print_legend=0"
+/* A leak that shows when a worker ends belongs to no run. */
+#define ASAN_OPTIONS OPTIONS ":leak_check_at_exit=0:print_legend=0"
 
 #define MAX_NAMES_BYTES ((size_t)64 << 20)
 
@@ -320,6 +321,7 @@ static void start_anew(const char *path, const struct sanitizer *sanitizer,
     }
     prepend("LD_PRELOAD", runtime);
     prepend("ASAN_OPTIONS", ASAN_OPTIONS);
+    prepend("LSAN_OPTIONS", LSAN_OPTIONS);
     prepend("UBSAN_OPTIONS", OPTIONS);
     setenv(PRELOADED, sanitizer->name, 1);
     free(runtime);
@@ -385,8 +387,32 @@ static bool has_ubsan_check(const char *path, const char *error)
     return has;
 }
 
+enum leak_mode sanitizer_leak_mode(void)
+{
+    static const char *const variables[] = {"ASAN_OPTIONS", "LSAN_OPTIONS"};
+    static const char option[] = "detect_leaks=";
+    if (!is_preloaded(&sanitizers[0]) || !child_has_asan()) {
+        return LEAKS_OFF;
+    }
+
+    enum leak_mode mode = LEAKS_REMARK;
+    for (size_t i = 0; i < sizeof variables / sizeof *variables; i++) {
+        const char *at = getenv(variables[i]);
+        while (at != NULL && (at = strstr(at, option)) != NULL) {
+            at += strlen(option);
+            at += strspn(at, "'\"");
+            /* The runtime takes "0", "no" and "false". */
+            mode = strchr("0nf", *at) != NULL ? LEAKS_OFF : LEAKS_FAIL;
+        }
+    }
+    return mode;
+}
+
 bool sanitizer_is_missing_for(const char *error)
 {
+    if (begins_with(error, LSAN_ERROR)) {
+        return sanitizer_leak_mode() == LEAKS_OFF;
+    }
     if (begins_with(error, UBSAN_ERROR)) {
         return prepared == NULL || !has_ubsan_check(prepared, error);
     }

@@ -15,6 +15,14 @@ void sanitizer_keep_arguments(char **argv);
  * or prints why it cannot and returns false. */
 bool sanitizer_prepare(const char *path);
 
+enum leak_mode {
+    LEAKS_OFF, /* No adapter has needed ASan, or the user set detect_leaks=0. */
+    LEAKS_REMARK,
+    LEAKS_FAIL, /* The user set detect_leaks=1. */
+};
+
+enum leak_mode sanitizer_leak_mode(void);
+
 /* Returns whether the error is from a sanitizer, or from a check of UBSan,
  * that the latest adapter is not known to have. */
 bool sanitizer_is_missing_for(const char *error);

@@ -87,6 +87,15 @@ void stack_take(struct crash_record *record, struct crash_stack *stack)
     _Unwind_Backtrace(take_frame, &unwinding);
 }
 
+void stack_store(struct crash_record *record, void *const *frames, size_t count)
+{
+    struct unwinding unwinding = {.record = record, .stack = &record->stack};
+    record->stack.count = 0;
+    for (size_t i = 0; i < count && i < CRASH_MAX_FRAMES; i++) {
+        add_frame(&unwinding, (uintptr_t)frames[i], 0);
+    }
+}
+
 void stack_intersect(struct crash_stack *stack,
                      const struct crash_stack *sample)
 {

@@ -13,6 +13,10 @@
  * crashes the unwinder. Adds the frames' files to the record's `objects`. */
 void stack_take(struct crash_record *record, struct crash_stack *stack);
 
+/* Makes these addresses in this process the record's stack. */
+void stack_store(struct crash_record *record, void *const *frames,
+                 size_t count);
+
 /* Keeps only those outer frames of `stack` whose functions are in `sample`. */
 void stack_intersect(struct crash_stack *stack,
                      const struct crash_stack *sample);

@@ -9,6 +9,7 @@
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/failure/identity.h"
+#include "tools/command/guard/leaks.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/request.h"
@@ -175,7 +176,8 @@ static uint64_t failing_step(const struct failed_run *run,
         bool is_bad_pointer =
             run->id.death == DEATH_SIGNAL &&
             (run->exit_code == SIGSEGV || run->exit_code == SIGBUS);
-        return is_bad_pointer ? 0 : diagnosis->step;
+        return is_bad_pointer || leaks_is_site(run->id.site) ? 0
+                                                             : diagnosis->step;
     }
     bool is_of_step =
         run->id.type == FAILURE_CONTRACT ||

@@ -16,6 +16,7 @@
 #define CRASH_MAX_FRAMES 64u
 #define CRASH_MAX_OBJECTS 12u
 #define CRASH_PATH_SIZE 1024u
+#define CRASH_SITE_SIZE 256u
 
 /* The report of a sanitizer, or a panic in Go, fits into this many lines. */
 #define CRASH_MAX_LINES 512u
@@ -29,6 +30,8 @@ enum crash_cause {
     CRASH_FAILED_ALLOCATION, /* One failed, although much memory was left. */
     CRASH_MEMORY_LIMIT,
     CRASH_HANG,
+    CRASH_LEAK,    /* The call and the stack are those of the allocation. */
+    CRASH_GAVE_UP, /* raftsim cannot make a check, and has printed why. */
 };
 
 struct crash_frame {
@@ -69,6 +72,7 @@ struct crash_record {
 
     struct crash_stack stack;
     char objects[CRASH_MAX_OBJECTS][CRASH_PATH_SIZE]; /* "" ends the list. */
+    char leak_site[CRASH_SITE_SIZE];                  /* For CRASH_LEAK. */
 
     uint64_t n_lines; /* Of the latest run. `lines` is a ring of the last. */
     struct crash_line lines[CRASH_MAX_LINES];

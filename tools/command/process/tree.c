@@ -1,6 +1,7 @@
 #include "tools/command/process/tree.h"
 
 #include <dirent.h>
+#include <glob.h>
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -47,4 +48,13 @@ struct tree_thread *tree_threads(pid_t process)
     }
     SIM_PUSH(list.items, list.count, list.capacity, (struct tree_thread){0});
     return list.items;
+}
+
+bool tree_has_threads(void)
+{
+    glob_t paths = {0};
+    glob("/proc/self/task/*", 0, NULL, &paths);
+    size_t count = paths.gl_pathc;
+    globfree(&paths);
+    return count > 1;
 }

@@ -3,6 +3,7 @@
 #ifndef TOOLS_TREE_H
 #define TOOLS_TREE_H
 
+#include <stdbool.h>
 #include <sys/types.h>
 
 struct tree_thread {
@@ -12,5 +13,8 @@ struct tree_thread {
 /* Returns a list to be freed, which ends with a thread whose ids are 0. Each
  * thread comes before the processes that it has started. */
 struct tree_thread *tree_threads(pid_t process);
+
+/* Returns whether this process has other threads, which a fork would lack. */
+bool tree_has_threads(void);
 
 #endif

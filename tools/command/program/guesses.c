@@ -5,6 +5,7 @@
 
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/guard/leaks.h"
 #include "tools/command/program/internal.h"
 
 #define MAX_GUESSES 100u    /* Further guesses are dropped. */
@@ -45,7 +46,8 @@ void program__take_guesses(struct program *program, struct sim_json *json,
 
 const struct strvec *program_guesses(const struct sim_node_type *type)
 {
-    return &program__of(type)->guesses;
+    return program_is_type(type) ? &program__of(type)->guesses
+                                 : leaks_remarks();
 }
 
 void program_forget_guesses(const struct sim_node_type *type)

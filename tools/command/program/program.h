@@ -71,7 +71,8 @@ struct program_limits program_limits(const struct sim_node_type *type);
 const struct strvec *program_substituted(const struct sim_node_type *type);
 
 /* Returns a sentence for each guess, an assumption about the program: from its
- * declaration, and from the runs since program_forget_guesses(). */
+ * declaration, and from the runs since program_forget_guesses(). For an
+ * adapter, it returns the remarks on the leaks of the latest run. */
 const struct strvec *program_guesses(const struct sim_node_type *type);
 void program_forget_guesses(const struct sim_node_type *type);
 

@@ -15,6 +15,7 @@
 #include "sim/trace/listener.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/guard/guard.h"
+#include "tools/command/guard/leaks.h"
 #include "tools/command/guard/prints.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
@@ -385,6 +386,7 @@ bool runner_run_twice(const struct sim_scenario *scenario,
         sim_simulation_remark(first, options->remarks);
     }
     sim_double_check_free(check);
+    leaks_check(!differs && leaks_may_fail(&outcome->result));
     return differs;
 }
 
@@ -410,6 +412,7 @@ void runner_run(const struct sim_scenario *scenario,
         find_blame(simulation, &outcome->blame);
     }
     sim_simulation_free(simulation);
+    leaks_check(leaks_may_fail(&outcome->result));
 }
 
 static void find_obstacles(const struct sim_simulation *simulation,
@@ -440,6 +443,7 @@ bool runner_explain(const struct sim_scenario *scenario,
                                     is_explained ? story : NULL);
     }
     sim_simulation_free(simulation);
+    leaks_check(leaks_may_fail(&outcome->result));
     return is_explained;
 }
 

@@ -11,6 +11,7 @@
 #include "sim/node/traits.h"
 #include "sim/scenario/action_table.h"
 #include "sim/scenario/version.h"
+#include "tools/command/guard/leaks.h"
 #include "tools/command/load/node.h"
 #include "tools/command/program/program.h"
 #include "tools/command/shrink/script.h"
@@ -264,12 +265,14 @@ static char *new_description(const struct shrink *shrink, const char *file,
     } else if (shrink->needs_timing) {
         sim_text_put(&out, " It may depend on the nodes' random numbers.");
     }
+    const struct failure *wanted = &shrink->oracle.wanted;
+    const char *death = leaks_is_site(wanted->site)
+                            ? "a leak, with ASAN_OPTIONS=detect_leaks=1"
+                            : wanted->kind;
     sim_text_add(&out, " The %s after %s: %s",
                  result->run.stalls ? "stall begins" : "failure,",
                  sim_count(result->run.steps, "step").text,
-                 shrink->oracle.wanted.type == FAILURE_DIED
-                     ? shrink->oracle.wanted.kind
-                     : result->run.message);
+                 wanted->type == FAILURE_DIED ? death : result->run.message);
     return out.bytes;
 }
 

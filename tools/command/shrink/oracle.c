@@ -19,6 +19,7 @@
 #include "tools/command/failure/post_mortem.h"
 #include "tools/command/failure/regression.h"
 #include "tools/command/failure/root_cause.h"
+#include "tools/command/guard/leaks.h"
 #include "tools/command/process/child.h"
 #include "tools/command/process/crash_record.h"
 #include "tools/command/process/task_pool.h"
@@ -327,8 +328,13 @@ static bool run_one(struct part *part, const struct sim_scenario *scenario,
     run->stall = end->stall;
     failure_of(&failure, end, false);
     part->spent += run->cost;
+    bool seeks_leak = leaks_is_site(oracle->wanted.site) && leaks_may_fail(end);
     sim_simulation_free(simulation);
     free(times.us);
+    if (seeks_leak) {
+        leaks_seek(oracle->wanted.site);
+        leaks_check(true);
+    }
     /* An audit that was cut short might have found something worse. */
     return !program_forget_refusal(oracle->node_type) &&
            failure_equal(&failure, &oracle->wanted) &&
@@ -618,6 +624,12 @@ const struct candidate *oracle_test(struct oracle *oracle,
     return source;
 }
 
+static bool dies_within_run(const struct oracle *oracle)
+{
+    return oracle->wanted.type == FAILURE_DIED &&
+           !leaks_is_site(oracle->wanted.site);
+}
+
 /* Returns the log with the last acts. A node that dies at once has no log. */
 static cJSON *with_last_acts(cJSON *log, const char *acts)
 {
@@ -636,7 +648,7 @@ cJSON *oracle_record(struct oracle *oracle, const struct candidate *candidate,
         return NULL;
     }
     struct recorded *recorded = sim_calloc(1, sizeof *recorded);
-    bool dies = oracle->wanted.type == FAILURE_DIED;
+    bool dies = dies_within_run(oracle);
     *recorded = (struct recorded){
         .base = {.run = run_recorded, .size = sizeof *recorded, .text = text},
         .candidate = *candidate,
@@ -662,7 +674,7 @@ cJSON *oracle_timing(struct oracle *oracle, const cJSON *scenario,
 {
     char *text = json_print(scenario);
     struct recorded *recorded = sim_calloc(1, sizeof *recorded);
-    bool dies = oracle->wanted.type == FAILURE_DIED;
+    bool dies = dies_within_run(oracle);
     *recorded = (struct recorded){
         .base = {.run = run_for_timing, .size = sizeof *recorded, .text = text},
         .candidate.seed = run->seed,

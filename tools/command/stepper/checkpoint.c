@@ -15,6 +15,7 @@
 
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/process/stopwatch.h"
+#include "tools/command/process/tree.h"
 #include "tools/command/runner/runner.h"
 
 /* Work is counted in traps, so that its limit does not depend on the machine.
@@ -69,11 +70,7 @@ static int serve(struct child_work *self)
 
 bool checkpoint_lacks_threads(void)
 {
-    glob_t paths = {0};
-    glob("/proc/self/task/*", 0, NULL, &paths);
-    size_t count = paths.gl_pathc;
-    globfree(&paths);
-    return count > 1;
+    return tree_has_threads();
 }
 
 static size_t count_running_threads(void)

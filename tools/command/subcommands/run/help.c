@@ -76,7 +76,7 @@ static const struct help_line json[] = {
     {NULL, "Most fields are named after the lines of --details. These are "
            "not:"},
     {"node, substituted", "--node or 'builtin'; each substituted library"},
-    {"guesses", "what was assumed about a program, as after 'Remark:'"},
+    {"guesses", "assumptions about a program, or leaks, as after 'Remark:'"},
     {"shrunk_with", "that key of the scenario, if it has it"},
     {"raftsim_changed",
      "true if it was shrunk behind a kit, by a raftsim whose runs differ"},

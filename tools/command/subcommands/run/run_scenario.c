@@ -540,7 +540,7 @@ static enum exit_code run_once(struct run *run, const char *path,
     sim_samples_clear(&samples);
     free(report.timeline);
     lines_clear(&lines);
-    if (run->junit != NULL) {
+    if (run->junit != NULL || run->many_seeds) {
         implementation_join_guesses(&run->guesses,
                                     program_guesses(simulation->node_type));
     }

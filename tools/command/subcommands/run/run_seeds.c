@@ -12,6 +12,8 @@
 #include "tools/command/cli/seeds.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/program/notes.h"
+#include "tools/command/program/program.h"
+#include "tools/command/report/implementation.h"
 #include "tools/command/runner/runner.h"
 #include "tools/command/subcommands/run/run.h"
 
@@ -236,6 +238,9 @@ static void print_total(const struct seed_loop *loop)
                                     input_name(loop->files[i].path), stdout);
     }
     run_print_origins(run);
+    if (!program_is_type(run->runner.simulation.node_type)) {
+        implementation_print_guesses(&run->guesses, stdout);
+    }
     run_print_counts(run, run->state->n_passed, run->state->n_done, "run");
     if (run->request.double_check > 0) {
         printf("%" PRIu64 " of them run twice and compared step by step\n",
