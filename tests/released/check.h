@@ -25,6 +25,11 @@
      RELEASED_SAME(type, struct sim_result) ||                                 \
      RELEASED_SAME(type, struct sim_scenario))
 
+/* These never leave the adapter that was compiled with them. */
+#define RELEASED_HAS_NO_LAYOUT(type)                                           \
+    (RELEASED_SAME(type, struct sim_adapter) ||                                \
+     RELEASED_SAME(type, struct sim_library))
+
 /* Two releases of libraftsim.so.0 disagree: a6dace16 put a field before the
  * last three of 30b4cc7's struct sim_scenario. The later places hold. */
 #define RELEASED_MOVED(type, from, to)                                         \
@@ -54,12 +59,13 @@
 #if LAYOUT && defined __LP64__ /* where the records were made */
 #define VALUE(name, value) static_assert((name) == (value), "value of " #name);
 #define SIZE(type, size)                                                       \
-    static_assert(sizeof(type) == (size) ||                                    \
+    static_assert(sizeof(type) == (size) || RELEASED_HAS_NO_LAYOUT(type) ||    \
                       (RELEASED_GROWS(type) && sizeof(type) > (size)),         \
                   "size of " #type);
 #define FIELD(type, name, offset, kind)                                        \
     static_assert(                                                             \
         __builtin_offsetof(type, name) == (offset) ||                          \
+            RELEASED_HAS_NO_LAYOUT(type) ||                                    \
             RELEASED_MOVED(type, offset, __builtin_offsetof(type, name)),      \
         "place of " #name " in " #type);
 #else

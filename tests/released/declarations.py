@@ -22,6 +22,10 @@ from clang.cindex import (  # type: ignore[import]
 HERE = Path(__file__).resolve().parent
 RECORDS = (CursorKind.STRUCT_DECL, CursorKind.UNION_DECL)
 
+# native.h and library.h say that these names, and the fields after these, are private.
+PRIVATE_PREFIXES = ("raftsim__", "sim_adapter__", "SIM_ADAPTER__")
+LAST_PUBLIC_FIELD = {"struct sim_adapter": "answers"}
+
 
 def spell(kind: Type) -> str:
     """Returns a type as C and C++ both take it. Arrays may grow, and get no length."""
@@ -70,6 +74,8 @@ def lines_of(cursor: Cursor) -> Iterator[str]:
         yield f"SIZE({struct}, {cursor.type.get_size()})"
         for line in fields(cursor.type):
             yield f"FIELD({struct}, {line})"
+            if line.partition(",")[0] == LAST_PUBLIC_FIELD.get(struct):
+                break
 
 
 def parse(top: Path, header: str) -> tuple[list[str], list[str]]:
@@ -84,7 +90,7 @@ def parse(top: Path, header: str) -> tuple[list[str], list[str]]:
     lines = []
     for cursor in unit.cursor.get_children():
         place = cursor.location.file
-        is_private = cursor.spelling.startswith("raftsim__")  # as native.h says
+        is_private = cursor.spelling.startswith(PRIVATE_PREFIXES)
         if place and place.name == str(top / header) and not is_private:
             lines += lines_of(cursor)
     included = re.findall(r'^#include "(.*)"', (top / header).read_text(), re.MULTILINE)

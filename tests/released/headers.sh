@@ -66,7 +66,14 @@ build() {
 mkdir "$scratch/node"
 (
     cd "$scratch/node"
-    with "$includes" "$@" -c "$source"/nodes/tick_*.c
+    # The functions of sim/library.h need what its macro defines.
+    cat >library.c <<'END'
+#define raftsim_node_type unused_node_type
+#include "sim/library.h"
+static const struct sim_library library = {.name = "unused"};
+SIM_EXPORT_LIBRARY(library);
+END
+    with "$includes" "$@" -c "$source"/nodes/tick_*.c library.c
 ) || fail "an adapter"
 hash=$(build each "$@")
 

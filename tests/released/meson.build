@@ -52,6 +52,13 @@ test('released_files', cram, args: [transcripts, files('stored.t')],
   timeout: 300,
 )
 
+test('released_1_1', cram, args: [transcripts, files('ad474e2a.t')],
+  depends: [command_needs, native_programs, released_server],
+  env: transcript_environment,
+  suite: ['released', 'slower'],
+  timeout: 900,
+)
+
 test('released_versions', cram, args: [transcripts, files('versions.t')],
   depends: command_needs,
   env: transcript_environment,
