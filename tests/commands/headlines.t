@@ -10,6 +10,20 @@ the connection to raftsim is told as a broken contract.
   >     "faults": [{"at": "0s", "expire_timer": 1}, {"at": "300ms", "crash": '"$2"', "for": "10ms"}]' >power.json
   > }
 
+## A failed assertion is shown whole, and its crash keeps its name
+
+  $ cat >asserts.sh <<'END'
+  > sh failing.sh exit
+  > echo "server: src/raft.cc:274: void Raft::take_reply(int, const Request&, const Reply&):" \
+  >   "Assertion \`request.before.index + request.entries.size() >= match[peer]' failed." >&2
+  > kill -ABRT $$
+  > END
+  $ raftsim run alone.json --node 'sh asserts.sh' --json 2>/dev/null | pick -o '"(headline|check)":"[^"]*"|SIGABRT[^"]*' | sort -u
+  "check":"contract.program_crashed: server in raft.cc:274"
+  "headline":"Node 1 crashed: an assertion failed in raft.cc:274"
+  SIGABRT: raft.cc:274: Assertion `request.before.index + request.entries.size() >= match[peer]' failed
+  [3]
+
 ## Each way in which a program ends a run has its headline (all)
 
   $ for way in abort exit restart crashed invalid unknown_snapshot snapshot_term; do

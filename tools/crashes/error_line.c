@@ -1,8 +1,10 @@
 #include "tools/crashes/error_line.h"
 
 #include <ctype.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "tools/crashes/marks.h"
 
@@ -99,6 +101,29 @@ static const char *last_location(const char *text, size_t *size)
         *size = (size_t)(colon + 1 - found) + strspn(colon + 1, "0123456789");
     }
     return found;
+}
+
+struct error_assertion error_line_assertion(const char *line)
+{
+    struct error_assertion assertion = {.text = NULL};
+    const char *text = strstr(line, "Assertion `");
+    if (text == NULL) {
+        return assertion;
+    }
+
+    /* The condition may have something that looks like a location. */
+    char *before = sim_format("%.*s", (int)(text - line), line);
+    size_t size = 0;
+    const char *location = last_location(before, &size);
+    if (location != NULL) {
+        int length = (int)strlen(text);
+        assertion.text = text;
+        assertion.text_size = text[length - 1] == '.' ? length - 1 : length;
+        assertion.location = line + (location - before);
+        assertion.location_size = (int)size;
+    }
+    free(before);
+    return assertion;
 }
 
 void error_line_signature(char *signature, size_t capacity, const char *line,

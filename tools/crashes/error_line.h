@@ -17,6 +17,16 @@ bool error_line_is_stack_overflow(const char *line);
  * exception, or NULL for any other line. */
 const char *error_line_exception_text(const char *line);
 
+/* The parts of the line that glibc prints for a failed assert(). */
+struct error_assertion {
+    const char *text;     /* "Assertion `n > 0' failed", or NULL if none did. */
+    const char *location; /* "log.c:31" */
+    int text_size, location_size;
+};
+
+/* Returns those parts, which point into `line`. */
+struct error_assertion error_line_assertion(const char *line);
+
 /* Writes what distinguishes this crash from others: "KeyError in raft.py:120".
  * Values differ between runs, so only the start and location of the error in
  * `line` count. `function`, where it crashed, or "", can replace the latter. */

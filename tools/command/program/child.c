@@ -26,6 +26,9 @@
 /* A line of an output has at most this size. */
 #define LINE_MAX_SIZE ((size_t)64 << 20)
 
+/* Only so much of an error's line counts for the released name of a crash. */
+#define ERROR_SIZE 128u
+
 /* A program that has closed its output may take this long to end. */
 #define END_US UINT64_C(1000000)
 
@@ -259,6 +262,20 @@ static void add_crash_site(struct program_child *child,
     }
 }
 
+/* A failed assertion's line begins with the program's name and the function's
+ * signature, which would leave no room for the condition. */
+static void describe_assertion(struct program_child *child, const char *ending,
+                               const struct error_assertion *assertion)
+{
+    snprintf(child->end.crash_message, sizeof child->end.crash_message,
+             "an assertion failed in %.*s", assertion->location_size,
+             assertion->location);
+    terminal_make_plain(child->end.crash_message, TERMINAL_ONE_LINE);
+    program_child_fail(child, "%s: %.*s: %.*s", ending,
+                       assertion->location_size, assertion->location,
+                       assertion->text_size, assertion->text);
+}
+
 /* Notes how a program ended after it closed its output. Returns false. */
 static bool fail_by_end(struct program_child *child)
 {
@@ -282,15 +299,22 @@ static bool fail_by_end(struct program_child *child)
     }
     child->end.has_ended = ended;
     finish_errors(child);
+
+    char error[ERROR_SIZE] = "";
+    memcpy(error, child->last_line, sizeof error - 1);
     if (child->states_error) {
-        name_crash(child, child->last_line, child->last_function);
+        name_crash(child, error, child->last_function);
     } else if (ended && end->kind == CHILD_KILLED && end->code == SIGABRT) {
         name_crash(child, PROGRAM_ABORT, "");
     }
-    program_child_fail(child, "%s%s%s", ending,
-                       child->last_line[0] == '\0' ? "" : ": ",
-                       child->last_line);
-    add_crash_site(child, &(struct program_crash){.error = child->last_line});
+    struct error_assertion assertion = error_line_assertion(child->last_line);
+    if (child->states_error && assertion.text != NULL) {
+        describe_assertion(child, ending, &assertion);
+    } else {
+        program_child_fail(child, "%s%s%s", ending,
+                           error[0] == '\0' ? "" : ": ", error);
+    }
+    add_crash_site(child, &(struct program_crash){.error = error});
     return false;
 }
 

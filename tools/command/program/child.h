@@ -65,7 +65,7 @@ struct program_child {
     struct program_partial_line line, marked_line;
     bool is_in_marks; /* Whether the next byte belongs to `marked_line`. */
     struct traceback stack; /* What it has printed of one since the input. */
-    char last_line[128]; /* Last line that states an error, or else the last. */
+    char last_line[512]; /* Last line that states an error, or else the last. */
     bool states_error;   /* Whether `last_line` is an error of this step. */
     char last_function[SIM_CAUSE_SIZE]; /* Python traceback's last function. */
 };
