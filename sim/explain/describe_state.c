@@ -30,6 +30,13 @@ static const char *name_of(enum sim_message_kind kind)
     return names[kind];
 }
 
+/* The paper's reply to a snapshot does not say whether it was installed. */
+static bool is_bare_answer(const struct sim_message *message)
+{
+    return message->kind == SIM_MESSAGE_INSTALL_RESPONSE && message->granted &&
+           message->match_index == 0;
+}
+
 static const char *sending_phrase(const struct sim_message *message)
 {
     switch (message->kind) {
@@ -53,6 +60,9 @@ static const char *sending_phrase(const struct sim_message *message)
     case SIM_MESSAGE_INSTALL_REQUEST:
         return "sends a snapshot to";
     case SIM_MESSAGE_INSTALL_RESPONSE:
+        if (is_bare_answer(message)) {
+            return "answers the snapshot from";
+        }
         return message->granted ? "acknowledges the snapshot from"
                                 : "has not installed the snapshot from";
     case SIM_MESSAGE_TIMEOUT_NOW:
@@ -117,7 +127,8 @@ void why__describe_message(const struct sim_recorder *rec, uint32_t number,
                      message->commit_index);
     } else if (message->kind == SIM_MESSAGE_INSTALL_REQUEST) {
         sim_text_add(text, ", up to %s", sim_phrase_entry(message->place).text);
-    } else if (sim_rec_is_acknowledgement(message)) {
+    } else if (sim_rec_is_acknowledgement(message) &&
+               !is_bare_answer(message)) {
         sim_text_add(text, ": its log matches up to %" PRIu64,
                      message->match_index);
     }

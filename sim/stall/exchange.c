@@ -234,6 +234,47 @@ static void add_answers(struct stall *stall, enum sim_cause_kind kind,
     }
 }
 
+/* Returns whether the request's receiver has neither committed nor stored the
+ * entry at which its snapshot ends. */
+static bool needs_snapshot(const struct sim_recorder *rec,
+                           const struct rec_message *request)
+{
+    const struct rec_record *r = sim_rec_get(rec, request->arrived);
+    return request->message.place.index > r->view.commit_index &&
+           !sim_rec_has_entry(rec, r->tip, request->message.place);
+}
+
+/* A reply to a snapshot may have only a term, and so look like a yes. */
+static void add_accepted(struct stall *stall, const struct series *series)
+{
+    const struct rec_message *latest = series->latest[true];
+    if (series->purpose == FOR_SNAPSHOT && series->accepted > 0 &&
+        needs_snapshot(stall->rec, series->last)) {
+        STALL_ADD(stall, SIM_CAUSE_EXCHANGE_NOT_INSTALLED,
+                  .count = series->accepted,
+                  .index = (uint64_t)(latest - stall->rec->messages),
+                  .entry = series->last->message.place);
+    } else {
+        add_answers(stall, SIM_CAUSE_EXCHANGE_ACCEPTED, series->accepted,
+                    latest);
+    }
+}
+
+/* Returns whether a leader repeats entries that it knows the follower has. */
+static bool repeats_acknowledged(const struct sim_recorder *rec,
+                                 const struct series *series)
+{
+    const struct rec_message *last = series->last;
+    uint64_t end = last->message.place.index + last->message.n_entries;
+    if (series->purpose != FOR_ENTRIES || series->same < FEWEST_REPETITIONS ||
+        series->accepted <= series->declined ||
+        sim_rec_get(rec, last->arrived)->view.last.index < end) {
+        return false;
+    }
+    const struct sim_set known = sim_rec_acknowledged(rec, last->made, end);
+    return sim_set_has(&known, last->to);
+}
+
 static void add_node_state(struct stall *stall, uint32_t record)
 {
     const struct rec_record *r = sim_rec_get(stall->rec, record);
@@ -257,8 +298,7 @@ static void add_series(struct stall *stall, const struct series *series,
         STALL_ADD(stall, SIM_CAUSE_EXCHANGE_ENTRIES, .count = series->same,
                   .index = last->message.place.index + 1);
     }
-    add_answers(stall, SIM_CAUSE_EXCHANGE_ACCEPTED, series->accepted,
-                series->latest[true]);
+    add_accepted(stall, series);
     add_answers(stall,
                 series->purpose == FOR_SNAPSHOT ? SIM_CAUSE_EXCHANGE_INCOMPLETE
                                                 : SIM_CAUSE_EXCHANGE_DECLINED,
@@ -266,6 +306,9 @@ static void add_series(struct stall *stall, const struct series *series,
     add_unless_zero(stall, SIM_CAUSE_EXCHANGE_UNANSWERED,
                     series->purpose != FOR_HANDOVER &&
                         series->accepted + series->declined == 0);
+    if (repeats_acknowledged(stall->rec, series)) {
+        STALL_ADD(stall, SIM_CAUSE_EXCHANGE_SENT_AGAIN, .node = last->from);
+    }
     if (series->purpose != FOR_SNAPSHOT &&
         snapshots->accepted >= FEWEST_REPETITIONS) {
         STALL_ADD(stall, SIM_CAUSE_EXCHANGE_SNAPSHOTS,

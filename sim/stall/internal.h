@@ -174,6 +174,19 @@ void stall__stuck_leader(struct stall *stall, enum sim_symptom_kind kind,
 void stall__slow_service(struct stall *stall, const struct sim_symptom *symptom,
                          const struct stall_activity *activity);
 
+/* Returns how many requests of the kind that the symptom misses were served. */
+uint64_t stall__count_served(enum sim_symptom_kind kind,
+                             const struct stall_activity *activity);
+
+/* Returns whether clients waited for answers for over half of the time. */
+bool stall__clients_mostly_wait(const struct stall_activity *activity,
+                                struct sim_interval time);
+
+/* Adds that clients spent a quarter of the time on silent servers, if so. */
+void stall__add_client_timeouts(struct stall *stall,
+                                const struct stall_activity *activity,
+                                struct sim_interval time);
+
 /* --- logs.c --------------------------------------------------------------- */
 
 /* Adds what was wrong with the node, and with its links to the leader. */

@@ -178,9 +178,32 @@ static uint64_t waiting_since(const struct work *work,
     return entry_us < read_us ? entry_us : read_us;
 }
 
+/* Returns the time without the request that ends it, if that came late and was
+ * served. Its round trip is not the reason for the gap before it. */
+static struct sim_interval without_last_round(const struct stall *stall,
+                                              enum sim_symptom_kind kind,
+                                              uint32_t leader,
+                                              struct sim_interval time)
+{
+    const struct work work = find_work(stall->rec, leader, time);
+    uint64_t since_us = waiting_since(&work, kind);
+    if (since_us == SIM_NEVER ||
+        time.until_us - since_us >= sim_length_us(time) / 4) {
+        return time;
+    }
+
+    const struct stall_activity round = stall__activity(
+        stall, (struct sim_interval){since_us, time.until_us + 1});
+    if (stall__count_served(kind, &round) > 0) {
+        time.until_us = since_us;
+    }
+    return time;
+}
+
 void stall__stuck_leader(struct stall *stall, enum sim_symptom_kind kind,
                          uint32_t leader, struct sim_interval time)
 {
+    time = without_last_round(stall, kind, leader, time);
     const struct sim_epoch *epoch =
         sim_timeline_at(stall->timeline, sim_middle_us(time));
     struct work work = find_work(stall->rec, leader, time);
@@ -204,6 +227,7 @@ void stall__stuck_leader(struct stall *stall, enum sim_symptom_kind kind,
         }
         return;
     }
+    bool is_idle = false;
     if (waiting_since(&work, kind) != SIM_NEVER) {
         stall__add(stall, SIM_CAUSE_NO_RESPONSES, cause);
     } else if (work.put_off != REC_NONE && kind != SIM_SYMPTOM_FEW_READS) {
@@ -214,6 +238,7 @@ void stall__stuck_leader(struct stall *stall, enum sim_symptom_kind kind,
         stall__add(stall, SIM_CAUSE_APPENDS_NOTHING, cause);
     } else {
         stall__add(stall, causes_by_symptom[kind].idle, cause);
+        is_idle = true;
     }
     if (cause.other != SIM_NONE) {
         stall__add(stall, SIM_CAUSE_TRANSFERRING, cause);
@@ -222,5 +247,8 @@ void stall__stuck_leader(struct stall *stall, enum sim_symptom_kind kind,
     } else {
         stall__add_faults(stall, SIM_CAUSE_FAULTS_MEANWHILE,
                           sim_middle_us(time), NULL);
+        if (is_idle && stall__clients_mostly_wait(&after, time)) {
+            stall__add_client_timeouts(stall, &after, time);
+        }
     }
 }

@@ -9,7 +9,7 @@ static bool is_about_service(enum sim_symptom_kind kind)
            kind == SIM_SYMPTOM_FEW_RESPONSES;
 }
 
-static uint64_t count_served(enum sim_symptom_kind kind,
+uint64_t stall__count_served(enum sim_symptom_kind kind,
                              const struct stall_activity *activity)
 {
     return (kind != SIM_SYMPTOM_FEW_READS ? activity->commands.served : 0) +
@@ -34,7 +34,7 @@ static bool explains_shortfall(const struct sim_symptom *symptom,
     if (part_us >= all_us / 2) {
         return all_us > 0;
     }
-    uint64_t served = count_served(symptom->kind, activity);
+    uint64_t served = stall__count_served(symptom->kind, activity);
     uint64_t each_us = served > 0 ? (all_us - part_us) / served : all_us;
     return part_us >= all_us / 8 &&
            (each_us == 0 || all_us / each_us >= symptom->count);
@@ -62,7 +62,8 @@ static bool explain_gap(struct stall *stall, enum sim_symptom_kind kind,
         sim_timeline_at(stall->timeline, sim_middle_us(led.longest));
     struct stall_activity within = stall__activity(stall, led.longest);
     if ((epoch->of[leader].states & SIM_STATE_NO_CLIENTS) == 0 &&
-        kind == SIM_SYMPTOM_FEW_RESPONSES && count_served(kind, &within) > 1) {
+        kind == SIM_SYMPTOM_FEW_RESPONSES &&
+        stall__count_served(kind, &within) > 1) {
         return false;
     }
     stall__stuck_leader(stall, kind, leader, led.longest);

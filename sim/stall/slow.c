@@ -138,8 +138,15 @@ static bool pipeline_is_narrow(struct stall *stall, const struct pace *pace)
 
 /* --- clients -------------------------------------------------------------- */
 
-/* Adds that clients spent a quarter of the time on silent servers. */
-static void add_client_timeouts(struct stall *stall, const struct pace *pace)
+bool stall__clients_mostly_wait(const struct stall_activity *activity,
+                                struct sim_interval time)
+{
+    return activity->waited_us > sim_length_us(time) * activity->n_clients / 2;
+}
+
+void stall__add_client_timeouts(struct stall *stall,
+                                const struct stall_activity *activity,
+                                struct sim_interval time)
 {
     uint64_t timeout_us = stall->scenario->workload.timeout_us;
     uint64_t timeouts = 0;
@@ -148,8 +155,7 @@ static void add_client_timeouts(struct stall *stall, const struct pace *pace)
         sim_clients_latency_of_node(stall->clients, node, &silent);
         timeouts += silent;
     }
-    if (timeouts * timeout_us >
-        sim_length_us(pace->time) * pace->activity->n_clients / 4) {
+    if (timeouts * timeout_us > sim_length_us(time) * activity->n_clients / 4) {
         STALL_ADD(stall, SIM_CAUSE_CLIENTS_TIMED_OUT, .timeout_us = timeout_us,
                   .count = timeouts);
     }
@@ -159,8 +165,7 @@ static void add_client_timeouts(struct stall *stall, const struct pace *pace)
 static bool clients_wait(struct stall *stall, const struct pace *pace)
 {
     const struct stall_activity *activity = pace->activity;
-    if (activity->waited_us <=
-        sim_length_us(pace->time) * activity->n_clients / 2) {
+    if (!stall__clients_mostly_wait(activity, pace->time)) {
         return false;
     }
     if (leaders_hit_limit(stall, pace)) {
@@ -175,7 +180,7 @@ static bool clients_wait(struct stall *stall, const struct pace *pace)
         mean_us <= 4 * pace->round_us) {
         add_speeds(stall, pace);
     }
-    add_client_timeouts(stall, pace);
+    stall__add_client_timeouts(stall, activity, pace->time);
     return true;
 }
 

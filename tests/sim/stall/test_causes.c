@@ -464,6 +464,96 @@ extern const struct broken_type broken_repeats_a_snapshot;
 BROKEN_TYPE(repeats_a_snapshot, .input = node_3_has_no_entries,
             .outputs = repeat_snapshot);
 
+/* Keeps the first message that it gets, and puts it in place of later ones. */
+static void send_first_again(struct broken_node *self,
+                             struct sim_output *output)
+{
+    if (self->image_size == 0) {
+        self->image_size = output->send.size;
+        broken__bytes(self, output->send.bytes, output->send.size, 0);
+    }
+    output->send.bytes = self->bytes;
+    output->send.size = (uint32_t)self->image_size;
+}
+
+/* Sends its first entries in place of all later messages to node 3. */
+static void repeat_entries(struct broken_node *self,
+                           const struct sim_input *input)
+{
+    (void)input;
+    for (size_t i = 0; i < self->count; i++) {
+        struct sim_output *output = &self->items[i];
+        struct sim_message message;
+        if (output->kind != SIM_OUTPUT_SEND || output->send.to != 3) {
+            continue;
+        }
+        broken__classify(output->send.bytes, output->send.size, &message);
+        if (self->image_size > 0 || message.n_entries > 0) {
+            send_first_again(self, output);
+        }
+    }
+}
+
+extern const struct broken_type broken_repeats_entries;
+BROKEN_TYPE(repeats_entries, .outputs = repeat_entries);
+
+/* Answers each part of a snapshot with its first acknowledgement of entries. */
+static void answer_snapshot_with_yes(struct broken_node *self,
+                                     const struct sim_input *input)
+{
+    (void)input;
+    for (size_t i = 0; i < self->count; i++) {
+        struct sim_output *output = &self->items[i];
+        struct sim_message message;
+        if (output->kind != SIM_OUTPUT_SEND) {
+            continue;
+        }
+        broken__classify(output->send.bytes, output->send.size, &message);
+        if (self->image_size == 0
+                ? message.match_index > 0
+                : message.kind == SIM_MESSAGE_INSTALL_RESPONSE) {
+            send_first_again(self, output);
+        }
+    }
+}
+
+extern const struct broken_type broken_only_answers_snapshots;
+BROKEN_TYPE(only_answers_snapshots, .outputs = answer_snapshot_with_yes);
+
+Test(missed_causes, an_accepted_request_that_repeats_names_the_side_at_fault)
+{
+    static const struct diagnosis_case cases[] = {
+        {.body = "'duration': '300ms', 'faults': [{'at': '0s', 'expire_timer': "
+                 "1}], 'expect': {'progress_within': '1s'}",
+         .type = &broken_repeats_entries.base,
+         .causes = {SIM_CAUSE_EXCHANGE_ACCEPTED, SIM_CAUSE_EXCHANGE_SENT_AGAIN},
+         .text = ", but leader 1 sends these entries again"},
+        {.body = "'duration': '900ms', 'snapshots': {'every': 5, 'keep': 0}, "
+                 "'raft': {'max_bytes_per_message': 64}, 'faults': [{'at': "
+                 "'0s', 'expire_timer': 1}, {'at': '100ms', 'isolate': 3, "
+                 "'for': '800ms'}], 'expect': {'progress_within': '2s'}",
+         .type = &broken_only_answers_snapshots.base,
+         .causes = {SIM_CAUSE_EXCHANGE, SIM_CAUSE_EXCHANGE_NOT_INSTALLED},
+         .never = SIM_CAUSE_EXCHANGE_ACCEPTED,
+         .text = ", but does not install the snapshot up to entry # of term 1"},
+    };
+    EXPECT_CASES(cases);
+}
+
+Test(missed_causes, the_round_trip_that_ends_a_gap_is_not_its_cause)
+{
+    static const struct diagnosis_case cases[] = {
+        {.body = "'duration': '1s', 'workload': {'clients': 0}, 'faults': "
+                 "[{'at': '0s', 'expire_timer': 1}, {'at': '900ms', 'propose': "
+                 "{'to': 1, 'key': 'k', 'value': 'v'}}], 'expect': {'during': "
+                 "[{'from': '200ms', 'commits_at_least': 5}]}",
+         .causes = {SIM_CAUSE_NO_REQUESTS},
+         .never = SIM_CAUSE_NO_COMMITS,
+         .text = "leads, and no client's request reaches it until 0.9"},
+    };
+    EXPECT_CASES(cases);
+}
+
 Test(missed_causes, an_exchange_is_reported_with_its_requests_and_answers)
 {
     static const struct diagnosis_case cases[] = {
