@@ -5,6 +5,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "sim/explain/cause_text.h"
 #include "sim/node.h"
@@ -67,16 +68,104 @@ static bool add_rejections(struct sim_text *text,
     return true;
 }
 
+/* Returns the last request of that kind that the answer's sender had got from
+ * its receiver, or NULL. */
+static const struct rec_message *find_request(const struct sim_recorder *rec,
+                                              const struct rec_message *answer,
+                                              enum sim_message_kind kind)
+{
+    SIM_REC_FOR_EACH_BACK (at, rec, answer->made) {
+        const struct rec_message *got = sim_rec_input(rec, at);
+        if (got != NULL && got->from == answer->to &&
+            got->message.kind == kind) {
+            return got;
+        }
+    }
+    return NULL;
+}
+
+/* Returns whether Figure 2 tells a node in state `r` to reject the request. */
+static bool has_to_reject(const struct sim_recorder *rec,
+                          const struct rec_record *r,
+                          const struct rec_message *request)
+{
+    const struct sim_message *message = &request->message;
+    const struct sim_hard_state own = r->view.hard_state;
+    if (message->term < own.term) {
+        return true;
+    }
+    if (message->kind == SIM_MESSAGE_APPEND_REQUEST) {
+        return message->place.index > 0 &&
+               !sim_rec_has_entry(rec, r->tip, message->place);
+    }
+
+    bool is_behind = sim_position_compare(message->place, r->view.last) < 0;
+    if (message->kind == SIM_MESSAGE_VOTE_REQUEST) {
+        return is_behind || (message->term == own.term &&
+                             own.vote != SIM_NONE && own.vote != request->from);
+    }
+    return message->kind == SIM_MESSAGE_PRE_VOTE_REQUEST && is_behind;
+}
+
+/* Returns whether a node that has accepted the request, and is now in state
+ * `r`, lacks its entries or has not taken its commit index. */
+static bool has_ignored(const struct rec_record *r,
+                        const struct sim_message *request)
+{
+    uint64_t end = request->place.index + request->n_entries;
+    return request->kind == SIM_MESSAGE_APPEND_REQUEST &&
+           (r->view.last.index < end ||
+            r->view.commit_index < sim_min(end, request->commit_index));
+}
+
+/* Returns the detail with the most frequent kind of answer. */
+static struct sim_cause usual_answers(const struct sim_diagnosis *exchange)
+{
+    struct sim_cause ignored =
+        detail_of(exchange, SIM_CAUSE_EXCHANGE_NOT_INSTALLED);
+    struct sim_cause yes = detail_of(exchange, SIM_CAUSE_EXCHANGE_ACCEPTED);
+    struct sim_cause no = detail_of(exchange, SIM_CAUSE_EXCHANGE_DECLINED);
+    if (ignored.count > 0) {
+        return ignored;
+    }
+    return yes.count > no.count ? yes : no;
+}
+
+/* Returns what is wrong with the last of these answers, as `answer_fault`. It
+ * is NULL if the answer fits the node's state, so that its line is innocent. */
+static const char *fault_of(const struct sim_recorder *rec,
+                            const struct sim_cause *answers,
+                            enum sim_message_kind kind)
+{
+    const struct rec_message *answer = &rec->messages[answers->index];
+    const struct rec_message *request = find_request(rec, answer, kind);
+    const struct rec_record *r = sim_rec_get(rec, answer->made);
+    if (request == NULL) {
+        return NULL;
+    }
+    if (answers->kind == SIM_CAUSE_EXCHANGE_NOT_INSTALLED) {
+        return "does not install a snapshot that it needs";
+    }
+    if (answers->kind == SIM_CAUSE_EXCHANGE_DECLINED) {
+        return has_to_reject(rec, r, request) ? NULL
+                                              : "last rejects such a request";
+    }
+    return has_ignored(r, &request->message)
+               ? "accepts such a request, but does not act on it"
+               : NULL;
+}
+
 static void note_answer(const struct sim_recorder *rec,
                         const struct sim_diagnosis *exchange,
                         struct sim_stall_summary *summary)
 {
-    struct sim_cause answers = detail_of(exchange, SIM_CAUSE_EXCHANGE_DECLINED);
-    summary->is_rejection = answers.count > 0;
-    if (!summary->is_rejection) {
-        answers = detail_of(exchange, SIM_CAUSE_EXCHANGE_ACCEPTED);
+    const struct sim_cause answers = usual_answers(exchange);
+    if (answers.count == 0) {
+        return;
     }
-    if (answers.count > 0) {
+    summary->answer_fault =
+        fault_of(rec, &answers, exchange->causes[0].message);
+    if (summary->answer_fault != NULL) {
         const struct rec_message *last = &rec->messages[answers.index];
         summary->answering_node = last->from;
         summary->answer_step = sim_rec_get(rec, last->made)->step;

@@ -189,12 +189,16 @@ A follower that does not save its entries has its line.
   in store_entry
   in merge_entries
 
-## An omission shows where the input was handled (all)
+## An omission shows where the input was answered, or no line (all)
 
-  $ example 's/message->term > raft->term/& \&\& raft->role != LEADER/'
+  $ example 's/message->term > raft->term/& \&\& message->type != REQUEST_VOTE/'
   $ build -g my_*.c && verdict | pick -o 'The defect may be elsewhere|in raft_receive'
   The defect may be elsewhere
   in raft_receive
+  [1]
+  $ example 's/message->term > raft->term/& \&\& raft->role != LEADER/'
+  $ build -g my_*.c && verdict | pick -o 'ignores a higher term|my_raft.c' | uniq
+  ignores a higher term
   [1]
 
 ## A predicate on which the statement relied is shown with its return (all)
@@ -220,6 +224,30 @@ A follower that does not save its entries has its line.
   called from tick_raft.c, in tick_receive
   $ verdict --json a.json >out; pick -o '"identity": *\{[^}]*\}' <a.json | sort -u
   "identity":{"stall":"no_leader","exchange":"vote_request rejected"}
+
+## A stall names no line of a node that answers rightly (all)
+
+  $ stall() {
+  >   build -g my_*.c && raftsim explain s.json --node ./my.so | unwrap |
+  >     pick -o 'and (accepts|declines)|but leader 1 sends these entries again|but does not act on it|in on_[a-z_]*' | uniq
+  > }
+  $ scenario '"faults": [{"at": "0s", "expire_timer": 1}], "workload": {"clients": 8, "rate": "500/s", "sessions": false},
+  >   "expect": {"progress_within": "3s"}' >s.json
+
+A leader never advances its next index, or it names a wrong term for the entry before it.
+
+  $ example '/server->next_index = max/d' && stall
+  and accepts
+  but leader 1 sends these entries again
+  $ example 's/\.log_term = raft->log.before..term/& * 2/' && stall
+  and declines
+
+A follower that does not take the commit index is at fault itself.
+
+  $ example '/raft->commit_index = max(raft->commit_index, committed)/d' && stall
+  and accepts
+  but does not act on it
+  in on_append
 
 ## A library in C++ that queues its messages, in a shared object of its own (all)
 

@@ -89,10 +89,10 @@ static struct sim_blame blame_answer(struct sim_blame blame)
     return answer;
 }
 
-/* The answer may be right, and the request wrong. So it
- * only shows where to begin, and gives way to a stuck thread. Returns
- * whether the diagnosis is kept. */
-static bool describe_answer(struct diagnosis *diagnosis, bool is_rejection)
+/* The answer may follow from an earlier mistake. So it only shows where to
+ * begin, and gives way to a stuck thread. Returns whether the diagnosis is
+ * kept. */
+static bool describe_answer(struct diagnosis *diagnosis, const char *fault)
 {
     struct diagnosis_statement *statement = &diagnosis->statement;
     if (statement->location.n_frames == 0 ||
@@ -101,10 +101,9 @@ static bool describe_answer(struct diagnosis *diagnosis, bool is_rejection)
     }
 
     char *text = sim_format("In step %" PRIu64 ", node %" PRIu32
-                            " last %s such a request. The defect may be "
+                            " %s. The defect may be "
                             "elsewhere, but it answers here",
-                            diagnosis->step, diagnosis->node,
-                            is_rejection ? "rejects" : "accepts");
+                            diagnosis->step, diagnosis->node, fault);
     statement->location.text = diagnosis__copy(&diagnosis->memory, text);
     statement->kind = SIM_STATE_CHANGE_RESPONSE;
     diagnosis->led_there = true;
@@ -125,7 +124,7 @@ struct diagnosis diagnosis_make(const struct sim_scenario *scenario,
     struct runner_outcome answered = *outcome;
     answered.blame = blame_answer(*blame);
     struct diagnosis diagnosis = trace_blame(scenario, options, &answered);
-    if (describe_answer(&diagnosis, blame->summary.is_rejection)) {
+    if (describe_answer(&diagnosis, blame->summary.answer_fault)) {
         return diagnosis;
     }
     if (blame->rule != NULL) { /* An unrelated breach has a line of its own. */

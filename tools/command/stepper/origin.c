@@ -11,9 +11,6 @@
  * there, or see an effect by accident, such as the old vote in a new term. */
 #define UNSETTLED_STATEMENTS 8u
 
-/* A call with no more statements than this only fetches or sets a value. */
-#define ACCESSOR_STATEMENTS 4u
-
 /* Merged code is short: it ends a branch, or calls a small function. */
 #define MERGED_STATEMENTS 12u
 
@@ -436,20 +433,6 @@ struct origin origin_of(struct origin_search *search,
         }
     }
     return origin_at(search, found);
-}
-
-struct origin origin_of_return(struct origin_search *search)
-{
-    const struct statement *found = NULL;
-    size_t count = 0;
-    record(search, &search->checkpoints[search->count - 1]);
-    for (struct entry entry = {0}; next_entry(search, &entry);) {
-        if ((size_t)(entry.end - entry.first) > ACCESSOR_STATEMENTS) {
-            found = entry.first->entry.end > 0 ? entry.end - 1 : NULL;
-            count++;
-        }
-    }
-    return origin_at(search, count == 1 ? found : NULL);
 }
 
 struct origin origin_of_line(struct origin_search *search, const char *function,

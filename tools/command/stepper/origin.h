@@ -38,10 +38,6 @@ struct origin_search {
 struct origin origin_of(struct origin_search *search,
                         const struct effect *effect);
 
-/* Returns the library's last statement in the last step, if it is clear which
- * of the adapter's calls has handled the input. */
-struct origin origin_of_return(struct origin_search *search);
-
 /* Returns where the last step last runs that line of `function`. If it does
  * not, or `function` is NULL, returns the beginning of the step's longest call
  * of the library, which most likely handles the input. */
