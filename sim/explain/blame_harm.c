@@ -68,6 +68,17 @@ static void blame_commit(const struct sim_recorder *rec, uint32_t record,
     }
 }
 
+/* Blames the step if it has raised the commit index. */
+static void blame_commit_index(const struct sim_recorder *rec, uint32_t record,
+                               struct sim_blame *blame)
+{
+    struct sim_state_change change = {.kind = SIM_STATE_CHANGE_COMMIT};
+    if (record != REC_NONE && sim_rec_get(rec, record)->kind == REC_STEP &&
+        blame__made_change(rec, record, &change)) {
+        blame_change(rec, record, change, blame);
+    }
+}
+
 /* Blames the acknowledgement that has just left for a node that did not lead in
  * its term. */
 static void blame_acknowledgement(const struct sim_recorder *rec,
@@ -109,6 +120,9 @@ void sim_why_blame_harm(const struct sim_recorder *rec,
     } else if (blame->node == SIM_NONE &&
                rec->check == SIM_CHECK_COMMITTED_BY_MINORITY) {
         blame_commit(rec, rec->failed_record, blame);
+    } else if (!blame->led_there &&
+               rec->check == SIM_CHECK_COMMIT_INDEX_BEYOND_LOG) {
+        blame_commit_index(rec, rec->failed_record, blame);
     } else if (blame->node == SIM_NONE &&
                rec->check == SIM_CHECK_ACKNOWLEDGED_TO_NON_LEADER) {
         blame_acknowledgement(rec, blame);

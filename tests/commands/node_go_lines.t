@@ -137,6 +137,46 @@ The holder of a lock is shown once, however many threads wait for it.
   holds the lock
   make(chan bool) <- true
 
+## A snapshot and a vote are shown in the handler that has mishandled them (all)
+
+  $ wrong() { rm -rf wrong; cp -r ../tests/nodes/lab/ wrong; sed -i "$2" "wrong/raft/$1"; }
+  $ told() { raftsim explain "$@" --portable --node wrong 2>/dev/null >out; pick 'Guilty step|^> ' <out | sed -E 's/^> [0-9]+/line:/'; }
+
+A follower keeps entries that conflict with a snapshot. A harmless mutex, which it has held since it led, does not hide that.
+
+  $ wrong raft.go 's/ && r.epochAt(index) == epoch {/ {/; $a var beating sync.Mutex'
+  $ sed -i 's/^func (r .Raft) beat(.*/&\n\tbeating.Lock()\n\tdefer beating.Unlock()/' wrong/raft/replication.go
+  $ told test/snapshot-over-conflict --seed 2
+  Guilty step: Node 1 keeps a log that its snapshot replaced
+  line: r.Cut, r.CutEpoch, r.image = index, epoch, image
+
+A follower answers a snapshot that it does not install.
+
+  $ wrong replication.go 's|^\tif image.Cut > r.settled |\tif image.Cut < r.end() {\n\t\treturn // too early\n\t}\n&|'
+  $ told test/composed --seed 1
+  line: return // too early
+  line: return true
+  $ unwrap <out | pick -o 'answers the snapshot|matches up to 0|and accepts|does not install (a|the) snapshot'
+  answers the snapshot
+  does not install the snapshot
+  does not install a snapshot
+
+A restart does not lose a vote that the node has never recorded.
+
+  $ wrong election.go 's/^\tisLate := .*/&\n\tisNew := ballot.Epoch > r.Epoch/; s/^\tr.Choice = ballot.From/\tif isNew { & }/'
+  $ told test/recoveries --seed 3
+  Guilty step: Node 1 grants a vote that it does not record
+  line: if verdict.Refused = behind || taken || isLate || ballot.Epoch < r.Epoch && !grantsStale; verdict.Refused {
+  $ unwrap <out | pick -o 'in this reply, but [^:]*'
+  in this reply, but does not record it in durable.Choice
+
+## A commit index beyond the log has its statement (all)
+
+  $ cp -r ../tests/nodes/go/ mine; sed -i 's/^\ts.commitTo(r.Commit)/\ts.commit = len(s.log)/' mine/raft/raft.go
+  $ raftsim explain test/churn --portable --node mine/raft 2>/dev/null | pick -o 'committed beyond.*|> [0-9]+ s\.commit.*' | sed -E 's/^> [0-9]+/line:/'
+  committed beyond the end of its log
+  line: s.commit = len(s.log)
+
 ## A deviation has its statement, and a setter does not join two defects (long)
 
 With this rate of loss, one of the first runs commits an entry of an old term without harm.

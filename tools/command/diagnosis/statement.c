@@ -70,6 +70,14 @@ find_change(const struct source_trace *trace, uint32_t node, uint64_t from_step,
     return found;
 }
 
+/* Returns whether the item is a vote that is only in a reply. Its text is then
+ * the name of the field that should hold it. */
+static bool is_unrecorded_vote(const struct traced_event *item)
+{
+    return item->what == SIM_STATE_CHANGE_VOTE && item->location.text != NULL &&
+           item->location.text[0] != '\0';
+}
+
 static void describe_change(struct sim_text *text,
                             const struct sim_state_change *change,
                             const struct traced_event *item)
@@ -89,6 +97,11 @@ static void describe_change(struct sim_text *text,
                      sim_role_name((enum sim_role)change->value));
     } else if (change->kind == SIM_STATE_CHANGE_VOTE && value == SIM_NONE) {
         sim_text_put(text, "clears its vote, but keeps its term");
+    } else if (is_unrecorded_vote(item)) {
+        sim_text_add(text,
+                     "grants its vote to %" PRIu64
+                     " in this reply, but does not record it in %s",
+                     value, item->location.text);
     } else if (change->kind == SIM_STATE_CHANGE_SEND) {
         sim_text_put(text, "sends that message");
     } else if (change->kind == SIM_STATE_CHANGE_RESPONSE) {
@@ -518,6 +531,21 @@ static const struct traced_event *find_clearing(const struct search *search)
     return is_saved || !blame->was_lost ? found : NULL;
 }
 
+/* Blames the grant of a vote that the restart only seems to have lost. */
+static void set_unrecorded_vote(const struct search *search,
+                                const struct traced_event *grant,
+                                const struct sim_state_change *change)
+{
+    struct diagnosis *diagnosis = search->diagnosis;
+    const struct sim_phrase headline =
+        sim_phrase("Node %" PRIu32 " grants a vote that it does not record",
+                   grant->step.node);
+    diagnosis->headline = diagnosis__copy(&diagnosis->memory, headline.text);
+    diagnosis->step = grant->step.number;
+    diagnosis__set_statement(diagnosis, grant, change, grant->step.number,
+                             false);
+}
+
 bool diagnosis__find_crash(struct diagnosis *diagnosis,
                            const struct source_trace *trace)
 {
@@ -583,6 +611,10 @@ void diagnosis__find_statement(struct diagnosis *diagnosis,
         }
         if (!has_source(found)) {
             continue;
+        }
+        if (blame->was_lost && is_unrecorded_vote(found)) {
+            set_unrecorded_vote(&search, found, change);
+            return;
         }
         diagnosis__set_statement(diagnosis, found, change, blame->change_step,
                                  blame->was_lost);

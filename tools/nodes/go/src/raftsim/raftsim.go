@@ -103,6 +103,7 @@ type Raft struct {
 type State struct {
 	Role   string // "follower", "pre-candidate", "candidate" or "leader"; may be empty
 	Leads  bool   // whether it is the leader; read only if Role is empty
+	AtRest bool   // only for raftsim's own adapters: no change is half made, despite a held mutex
 	Term   uint64
 	Vote   int // in Term; 0: none. If it can be an older vote, Options.Hides needs "vote"
 	Leader int // where to send clients; 0: unknown

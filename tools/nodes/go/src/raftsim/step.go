@@ -321,7 +321,8 @@ func (n *Node) observe(isTimer bool) {
 
 	// raftsim decides which parts of an unfinished change count.
 	a := &s.output
-	a.Unfinished = heldMutexes() > 0 || n.scheduler.delayed != nil || len(n.disk.waiting)+len(n.kernel.tickets) > 0
+	isLocked := heldMutexes() > 0 && !state.AtRest
+	a.Unfinished = isLocked || n.scheduler.delayed != nil || len(n.disk.waiting)+len(n.kernel.tickets) > 0
 	for _, p := range a.send {
 		if p.Kind == "other" {
 			a.noteSentTo(p.To)

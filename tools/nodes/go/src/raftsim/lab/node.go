@@ -87,6 +87,7 @@ type node struct {
 	// closed a step after this candidate releases its mutex; nil unless it holds the mutex
 	unlocked     chan bool
 	hasJustVoted bool              // whether it has voted in this step
+	handlers     int32             // the calls of its RPC handlers that have not returned
 	commit       uint64            // the commit index that is reported to raftsim
 	terms        map[uint64]uint64 // the term at the last index of each snapshot that it was given
 	delivered    map[uint64]string // the command at each index that the service has got
@@ -230,8 +231,8 @@ func (n *node) load() {
 }
 
 // store writes the changes of the Persister and of n.kit to the simulated disk. load reads them
-// back.
-func (n *node) store() {
+// back. It reports whether the Persister has changed.
+func (n *node) store() (hasSaved bool) {
 	var changes []raftsim.Change
 	for i, field := range n.saved() {
 		now, before := *field, n.stored[i]
@@ -246,12 +247,14 @@ func (n *node) store() {
 			}
 		}
 		n.stored[i] = append(before[:0], now...)
+		hasSaved = true
 	}
 	if n.kit != n.storedKit {
 		text, _ := json.Marshal(n.kit)
 		changes, n.storedKit = append(changes, raftsim.Set("notes", text)), n.kit
 	}
 	n.sim.Store(changes...)
+	return hasSaved
 }
 
 // withoutOwnVote marks a vote request whose sender has not voted for itself. Only its reply is
@@ -360,7 +363,9 @@ func (n *node) serve(from int, m *raftsim.Message) *raftsim.Message {
 	if m.Kind == "append_request" || m.Kind == "install_request" {
 		raise(&n.leaderKnownTerm, m.Term)
 	}
+	n.handlers++
 	reply := n.handle(m.Label, m.Body)
+	n.handlers--
 	r := &raftsim.Message{Label: m.Label + " reply", Body: encode(reply.Interface()), Term: m.Term}
 	known := n.Methods[m.Label]
 	switch {
@@ -370,6 +375,9 @@ func (n *node) serve(from int, m *raftsim.Message) *raftsim.Message {
 		}
 		if r.Kind, r.Granted = "vote_response", known.grants(reply); r.Granted {
 			n.vote(r.Term, from)
+			if !n.hasVote() {
+				tracing.GrantsUnrecorded(r.Term, from, n.Vote.Name)
+			}
 		}
 	case m.Kind == "append_request":
 		if r.Kind, r.Granted = "append_response", known.grants(reply); r.Granted {
@@ -378,6 +386,9 @@ func (n *node) serve(from int, m *raftsim.Message) *raftsim.Message {
 	case m.Kind == "install_request" && m.Term <= before:
 		// The reply has only a term, and the receiver need not install a snapshot of a new term.
 		r.Kind, r.Granted = "install_response", m.Term == before
+		if r.Granted && n.Snapshot.number(n.raft) < m.LastIndex {
+			tracing.AnswersByReturn()
+		}
 	}
 	// The term in the reply itself may be the one from before the call.
 	if r.Granted {
@@ -467,7 +478,9 @@ func (n *node) state() raftsim.State {
 			"field holds its term; name it with 'raftsim build-go --field snapshot-term=NAME'", log.snapshot)
 	}
 	n.kit.Snapshot = raftsim.Position{Index: log.snapshot, Term: term}
-	n.store()
+	hasSaved := n.store()
+	// A mutex that holds up neither GetState nor a handler must not hide a saved change.
+	atRest := hasSaved && n.getStateSince.IsZero() && n.handlers == 0
 
 	// A follower's field may be ahead of its log without harm, or fall with a late
 	// request. So only what it applies counts.
@@ -476,7 +489,7 @@ func (n *node) state() raftsim.State {
 	}
 	raise(&n.commit, n.service.applied.index)
 	return raftsim.State{Leads: leads, Term: n.currentTerm, Vote: n.shownVote(), Commit: n.commit,
-		Snapshot: n.kit.Snapshot, Last: log.last, Entry: log.entry}
+		Snapshot: n.kit.Snapshot, Last: log.last, Entry: log.entry, AtRest: atRest}
 }
 
 // peek reads the solution's own fields for a traced step. Unlike state, it neither waits

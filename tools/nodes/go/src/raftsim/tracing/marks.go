@@ -63,6 +63,7 @@ func Locked(location string) { setLockLocation(location) }
 type handler struct {
 	reply uintptr // the reply's address; 0 if the call began in an earlier step
 	stack []frame // the last statement that has set the reply, or else the return
+	end   []frame // the return
 }
 
 var handlers map[uint64]*handler // the key is the goroutine
@@ -133,8 +134,13 @@ func returnsValue(line int) { // updates results
 //go:noinline
 func returns(line int) { // attributes a handler's reply to this return, if no statement has set it
 	withoutEffects(func() {
-		if h, stack := handlers[Goroutine()], currentStack(line); len(stack) == 1 && (h == nil || h.stack == nil) {
+		stack := currentStack(line)
+		if len(stack) != 1 {
+			return
+		}
+		if h := handlers[Goroutine()]; h == nil || h.stack == nil {
 			handlers[Goroutine()] = &handler{stack: stack}
 		}
+		handlers[Goroutine()].end = stack
 	})
 }

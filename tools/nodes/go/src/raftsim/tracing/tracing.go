@@ -97,6 +97,32 @@ func Sends(to, position int, mayReply bool) {
 	})
 }
 
+// AnswersByReturn attributes the reply of the handler from which the goroutine has just returned to
+// that return, because no field of the reply tells what the handler has decided.
+func AnswersByReturn() {
+	withoutEffects(func() {
+		if h := handlers[Goroutine()]; h != nil && h.end != nil {
+			h.stack = h.end
+		}
+	})
+}
+
+// GrantsUnrecorded notes that the handler from which the goroutine has just returned has granted a
+// vote, although the Raft's field for it is empty. It notes nothing if the field may have held it.
+func GrantsUnrecorded(term uint64, candidate int, field string) {
+	withoutEffects(func() {
+		look(noStatement)
+		for _, item := range items {
+			if item.What == "vote" && item.Value == int64(candidate) {
+				return
+			}
+		}
+		if h := handlers[Goroutine()]; h != nil && lastLook.state.Term == int64(term) {
+			add(Item{What: "vote", Value: int64(candidate), Text: field, Stack: h.stack})
+		}
+	})
+}
+
 // lastPreemption is raftsim's last pause of a goroutine, which may precede the traced step. It is
 // traced when the goroutine resumes, and with usesChannel also while it is paused.
 var lastPreemption struct {
