@@ -150,9 +150,11 @@ void cluster__preload_disks(struct sim_cluster *cluster)
 {
     struct beginning begin = bootstrap_state(cluster);
     struct sim_set members = sim_configuration_members(&cluster->initial);
+    bool is_for_all =
+        (cluster->type->assumes & SIM_ASSUMES_KNOWN_FIRST_MEMBERS) != 0;
     for (uint32_t node = 1; node <= cluster->n; node++) {
         preload_disk(cluster, node,
-                     sim_set_has(&members, node)
+                     is_for_all || sim_set_has(&members, node)
                          ? begin
                          : (struct beginning){.snapshot = SIM_NO_SNAPSHOT,
                                               .log = SIM_ROOT});
