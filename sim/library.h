@@ -20,6 +20,16 @@
 extern "C" {
 #endif
 
+enum sim_member_role { SIM_NON_MEMBER, SIM_LEARNER, SIM_VOTER };
+
+/* A request for other members, in the two forms that libraries take. */
+struct sim_change {
+    uint32_t server; /* The one whose role changes; SIM_NONE if several do. */
+    enum sim_member_role old_role, role;
+    const struct sim_configuration *members; /* All members afterwards. */
+    bool joint; /* By joint consensus; only with SIM_FEATURE_JOINT. */
+};
+
 /* One node, from a start to the next crash. The functions of `struct
  * sim_library` may read the first group of fields. */
 struct sim_adapter {
@@ -55,6 +65,10 @@ struct sim_adapter {
     size_t draft_size, draft_capacity;
     const uint8_t *unread, *unread_end; /* The rest of the received message. */
     char error[SIM_DESCRIPTION_SIZE];   /* Empty if there is none. */
+    bool has_stopped; /* Whether `error` is the reason for a stop. */
+    struct sim_calls *calls;
+    bool may_fail; /* Whether `calls` is to be asked now. */
+    struct sim_member_history *members; /* NULL without change(). */
 };
 
 /* How raftsim calls a library. Nodes and log indexes count from 1, and SIM_NONE
@@ -98,6 +112,21 @@ struct sim_library {
      * inspect() sets other fields than the four above. In a fixed cluster,
      * bootstrap() and snapshot_configuration() are not used. */
     struct sim_node_type type;
+
+    /* Asks a leader for other members. Returns the index of the new entry, or 0
+     * if the library rejects the request, which is then repeated later. This
+     * function implies SIM_FEATURE_MEMBERS, and replaces bootstrap(),
+     * configuration() and snapshot_configuration() of `type`. */
+    uint64_t (*change)(struct sim_adapter *node,
+                       const struct sim_change *change);
+    /* Adds the members that the library uses now to `members`, which is empty.
+     * raftsim checks them at each start, and when those of the log change. */
+    void (*members)(const struct sim_adapter *node,
+                    struct sim_configuration *members);
+    /* Asks a leader to transfer its leadership to another voter, or to one of
+     * its choice if `to` is SIM_NONE. Returns whether the library has begun
+     * that. This function implies SIM_FEATURE_TRANSFER. */
+    bool (*transfer)(struct sim_adapter *node, uint32_t to);
 };
 
 /* Makes the shared object an adapter for `table`, a `struct sim_library`. Write
@@ -177,6 +206,61 @@ static inline uint64_t sim_adapter_get(void *node);
  * receive() returns; NULL if that is empty. Sets `*size` unless that is NULL.
  */
 static inline void *sim_adapter_get_bytes(void *node, size_t *size);
+
+/* --- members -------------------------------------------------------------- */
+
+/* These functions are for a library with change(). An entry about members keeps
+ * the library's own `data`, which may be empty. create() gets that back in an
+ * entry of kind SIM_ENTRY_CONFIGURATION. Pass such an entry to
+ * sim_adapter_apply() like any other; its data does not matter there. */
+
+/* Saves an entry that gives one server, from 1 to `options.n_nodes`, a role. */
+static inline void sim_adapter_save_change(void *node, uint64_t index,
+                                           uint64_t term, uint32_t server,
+                                           enum sim_member_role role,
+                                           const void *data, size_t size);
+
+/* Saves an entry that lists all voters, learners and, if joint, old voters. */
+static inline void
+sim_adapter_save_members(void *node, uint64_t index, uint64_t term,
+                         const struct sim_configuration *members,
+                         const void *data, size_t size);
+
+/* Replaces sim_adapter_save_snapshot(). `members` are those after the
+ * snapshot's last entry. */
+static inline void sim_adapter_save_snapshot_with_members(
+    void *node, const struct sim_snapshot *snapshot, uint64_t keep_from,
+    const struct sim_configuration *members);
+
+/* Returns the members after the entry at `index`, by what the node has saved.
+ * For 0, or an index that its snapshot covers, they are those of that snapshot.
+ * Without one they are the cluster's first members, also on a server that is
+ * not among them. */
+static inline struct sim_configuration sim_adapter_members(const void *node,
+                                                           uint64_t index);
+
+/* --- calls that fail ------------------------------------------------------ */
+
+/* Each of these returns whether a fault fails the call that the library is
+ * making. If so, return an error to the library, and do not save, send or
+ * allocate. They need SIM_FEATURE_FAILED_SAVES, SIM_FEATURE_FAILED_SENDS and
+ * SIM_FEATURE_FAILED_ALLOCATIONS. No call fails in create(), start() or
+ * destroy(). A failed send discards what was put for it. */
+static inline bool sim_adapter_save_fails(void *node);
+static inline bool sim_adapter_send_fails(void *node, uint32_t to);
+static inline bool sim_adapter_allocation_fails(void *node);
+
+/* These are malloc(), calloc() and realloc(), but they return NULL if the
+ * current node's allocation fails. Their memory is freed with free(). */
+static inline void *sim_adapter_malloc(size_t size);
+static inline void *sim_adapter_calloc(size_t count, size_t size);
+static inline void *sim_adapter_realloc(void *memory, size_t size);
+
+/* Stops the node, as a server exits on an error. The function returns, but
+ * nothing of the current step takes effect, and destroy() follows. The run
+ * fails with `reason` unless a fault has failed a call or a write of the node
+ * since its start. */
+static inline void sim_adapter_stop(void *node, const char *reason);
 
 #ifdef __cplusplus
 }

@@ -9,6 +9,7 @@
 #include "sim/answers.h"
 #include "sim/configuration.h"
 #include "sim/library.h" /* NOLINT(misc-header-include-cycle) */
+#include "sim/library_members.h"
 #include "sim/node.h"
 
 /* NOLINTBEGIN(bugprone-reserved-identifier): two underscores mark an internal
@@ -177,14 +178,15 @@ static inline void sim_adapter_truncate(void *node, uint64_t index)
         (self->answers.n_written > 0 || self->answers.write.has_snapshot)) {
         sim_adapter__end_write(self);
     }
+    if (self->members != NULL && index <= self->answers.end) {
+        sim_members__drop(self->members, index, UINT64_MAX);
+    }
     sim_answers_truncate(&self->answers, index);
 }
 
-static inline void sim_adapter_save_entry(void *node, uint64_t index,
-                                          uint64_t term, const void *command,
-                                          size_t size)
+static inline void sim_adapter__save(struct sim_adapter *self, uint64_t index,
+                                     const struct sim_entry *entry)
 {
-    struct sim_adapter *self = (struct sim_adapter *)node;
     uint64_t next = self->answers.end + 1;
     if (index == 0 || index > next) {
         SIM_ADAPTER__FAIL(self,
@@ -192,10 +194,17 @@ static inline void sim_adapter_save_entry(void *node, uint64_t index,
                           "is %llu",
                           (unsigned long long)index, (unsigned long long)next);
     } else {
-        struct sim_entry entry = sim_adapter__entry(term, command, size);
         sim_adapter_truncate(self, index);
-        sim_answers_append(&self->answers, &entry);
+        sim_answers_append(&self->answers, entry);
     }
+}
+
+static inline void sim_adapter_save_entry(void *node, uint64_t index,
+                                          uint64_t term, const void *command,
+                                          size_t size)
+{
+    struct sim_entry entry = sim_adapter__entry(term, command, size);
+    sim_adapter__save((struct sim_adapter *)node, index, &entry);
 }
 
 static inline void sim_adapter_apply(void *node, uint64_t index, uint64_t term,
@@ -213,10 +222,33 @@ static inline void sim_adapter_apply(void *node, uint64_t index, uint64_t term,
     }
 
     struct sim_entry entry = sim_adapter__entry(term, command, size);
+    const struct sim_members__change *change =
+        sim_members__find(self->members, index);
+    if (change != NULL && change->index == index &&
+        change->entry.term == term) {
+        entry = change->entry;
+    }
     sim_adapter__end_write(self);
     sim_answers_apply(&self->answers, &entry);
     self->applied_index = index;
     self->applied_write = self->answers.last_write;
+}
+
+/* Returns false if create() only saves again the snapshot that it loads. */
+static inline bool
+sim_adapter__save_snapshot(struct sim_adapter *self,
+                           const struct sim_snapshot *snapshot,
+                           uint64_t keep_from)
+{
+    if (!self->is_created &&
+        sim_position_compare(snapshot->position, self->loaded_snapshot) == 0) {
+        return false;
+    }
+    if (sim_adapter__writes_log(self)) {
+        sim_adapter__end_write(self);
+    }
+    sim_answers_snapshot(&self->answers, snapshot, keep_from);
+    return true;
 }
 
 static inline void
@@ -224,14 +256,11 @@ sim_adapter_save_snapshot(void *node, const struct sim_snapshot *snapshot,
                           uint64_t keep_from)
 {
     struct sim_adapter *self = (struct sim_adapter *)node;
-    if (!self->is_created &&
-        sim_position_compare(snapshot->position, self->loaded_snapshot) == 0) {
-        return;
+    if (self->members != NULL) {
+        SIM_ADAPTER__FAIL(self, "with change(), it has to call "
+                                "sim_adapter_save_snapshot_with_members()");
     }
-    if (sim_adapter__writes_log(self)) {
-        sim_adapter__end_write(self);
-    }
-    sim_answers_snapshot(&self->answers, snapshot, keep_from);
+    sim_adapter__save_snapshot(self, snapshot, keep_from);
 }
 
 static inline void sim_adapter_restore(void *node,
@@ -240,6 +269,186 @@ static inline void sim_adapter_restore(void *node,
     struct sim_adapter *self = (struct sim_adapter *)node;
     sim_answers_restore(&self->answers, snapshot->position, snapshot->image,
                         snapshot->image_size);
+}
+
+/* --- members -------------------------------------------------------------- */
+
+static inline struct sim_configuration sim_adapter_members(const void *node,
+                                                           uint64_t index)
+{
+    const struct sim_adapter *self = (const struct sim_adapter *)node;
+    const struct sim_members__change *change =
+        sim_members__find(self->members, index);
+    struct sim_configuration members;
+    if (change != NULL) {
+        sim_members__read(change->entry.data, change->entry.size, &members);
+    } else if (self->members != NULL) {
+        members = self->members->of_snapshot;
+    } else {
+        uint8_t n_voters = (uint8_t)self->options.n_nodes;
+        sim_adapter__read_voters(&n_voters, 1, &members);
+    }
+    return members;
+}
+
+/* Notes whether the node is the only voter of these members. */
+static inline void
+sim_adapter__note_voters(struct sim_adapter *self,
+                         const struct sim_configuration *members)
+{
+    struct sim_set alone = {{0}};
+    sim_set_add(&alone, self->options.id);
+    if (memcmp(&members->voters, &alone, sizeof alone) == 0) {
+        self->may_be_alone = true;
+        self->may_commit_early = true;
+    }
+}
+
+/* Returns whether the node may save these members, and takes note of them. */
+static inline bool
+sim_adapter__take_members(struct sim_adapter *self,
+                          const struct sim_configuration *members)
+{
+    size_t highest = sim_members__write(members, NULL) - 1;
+    if (self->members == NULL) {
+        SIM_ADAPTER__FAIL(self, "it saved members, but has no change()");
+        return false;
+    }
+    if (highest > self->options.n_nodes) {
+        SIM_ADAPTER__FAIL(self,
+                          "it saved member %zu, but the nodes are 1 to %u",
+                          highest, self->options.n_nodes);
+        return false;
+    }
+    sim_adapter__note_voters(self, members);
+    return true;
+}
+
+static inline void
+sim_adapter_save_members(void *node, uint64_t index, uint64_t term,
+                         const struct sim_configuration *members,
+                         const void *data, size_t size)
+{
+    struct sim_adapter *self = (struct sim_adapter *)node;
+    if (!sim_adapter__take_members(self, members)) {
+        return;
+    }
+    data = sim_members__append(&self->answers, data, &size, members);
+    struct sim_entry entry = sim_adapter__entry(term, data, size);
+    entry.kind = SIM_ENTRY_CONFIGURATION;
+    sim_adapter__save(self, index, &entry);
+    sim_members__add(self->members, index, &entry);
+}
+
+static inline void sim_adapter_save_change(void *node, uint64_t index,
+                                           uint64_t term, uint32_t server,
+                                           enum sim_member_role role,
+                                           const void *data, size_t size)
+{
+    struct sim_adapter *self = (struct sim_adapter *)node;
+    if (server == SIM_NONE || server > self->options.n_nodes) {
+        SIM_ADAPTER__FAIL(self, "it saved member %u, but the nodes are 1 to %u",
+                          server, self->options.n_nodes);
+        return;
+    }
+    struct sim_configuration members = sim_adapter_members(self, index - 1);
+    sim_set_remove(&members.voters, server);
+    sim_set_remove(&members.learners, server);
+    if (role != SIM_NON_MEMBER) {
+        sim_set_add(role == SIM_VOTER ? &members.voters : &members.learners,
+                    server);
+    }
+    sim_adapter_save_members(self, index, term, &members, data, size);
+}
+
+static inline void sim_adapter_save_snapshot_with_members(
+    void *node, const struct sim_snapshot *snapshot, uint64_t keep_from,
+    const struct sim_configuration *members)
+{
+    struct sim_adapter *self = (struct sim_adapter *)node;
+    if (!sim_adapter__take_members(self, members)) {
+        return;
+    }
+    struct sim_snapshot whole = *snapshot;
+    whole.meta = sim_members__append(&self->answers, whole.meta,
+                                     &whole.meta_size, members);
+    if (sim_adapter__save_snapshot(self, &whole, keep_from)) {
+        self->members->of_snapshot = *members;
+        sim_members__drop(self->members, 0,
+                          keep_from == 0 ? UINT64_MAX : whole.position.index);
+    }
+}
+
+static inline void sim_adapter__load_members(struct sim_adapter *self,
+                                             struct sim_image *disk)
+{
+    self->members = sim_members__load(&self->answers, disk);
+    sim_adapter__note_voters(self, &self->members->of_snapshot);
+    for (size_t i = 0; i < self->members->n_changes; i++) {
+        struct sim_configuration members =
+            sim_adapter_members(self, self->members->changes[i].index);
+        sim_adapter__note_voters(self, &members);
+    }
+}
+
+/* --- calls that fail ------------------------------------------------------ */
+
+static inline bool sim_adapter__fails(void *node, enum sim_call_kind kind,
+                                      uint32_t to)
+{
+    const struct sim_adapter *self = (const struct sim_adapter *)node;
+    return self != NULL && self->may_fail &&
+           self->calls->fails(self->calls, kind, to);
+}
+
+static inline bool sim_adapter_save_fails(void *node)
+{
+    return sim_adapter__fails(node, SIM_CALL_SAVE, SIM_NONE);
+}
+
+static inline bool sim_adapter_send_fails(void *node, uint32_t to)
+{
+    bool fails = sim_adapter__fails(node, SIM_CALL_SEND, to);
+    if (fails) {
+        ((struct sim_adapter *)node)->draft_size = 0;
+    }
+    return fails;
+}
+
+static inline bool sim_adapter_allocation_fails(void *node)
+{
+    return sim_adapter__fails(node, SIM_CALL_ALLOCATION, SIM_NONE);
+}
+
+static inline void *sim_adapter_malloc(size_t size)
+{
+    return sim_adapter_allocation_fails(sim_adapter_current()) ? NULL
+                                                               : malloc(size);
+}
+
+static inline void *sim_adapter_calloc(size_t count, size_t size)
+{
+    return sim_adapter_allocation_fails(sim_adapter_current())
+               ? NULL
+               : calloc(count, size);
+}
+
+/* A size of 0 frees the memory, which cannot fail. */
+static inline void *sim_adapter_realloc(void *memory, size_t size)
+{
+    return size > 0 && sim_adapter_allocation_fails(sim_adapter_current())
+               ? NULL
+               : realloc(memory, size);
+}
+
+static inline void sim_adapter_stop(void *node, const char *reason)
+{
+    struct sim_adapter *self = (struct sim_adapter *)node;
+    bool has_reason = reason != NULL && reason[0] != '\0';
+    self->has_stopped = self->has_stopped || self->error[0] == '\0';
+    self->may_fail = false;
+    SIM_ADAPTER__FAIL(self, "%.150s",
+                      has_reason ? reason : "no reason is given");
 }
 
 /* --- messages ------------------------------------------------------------- */
@@ -526,6 +735,19 @@ static inline void sim_adapter__inspect(const struct sim_node *base,
     }
 }
 
+static inline void sim_adapter__show_members(const struct sim_node *base,
+                                             struct sim_configuration *members)
+{
+    const struct sim_adapter *self = (const struct sim_adapter *)base;
+    if (self->error[0] != '\0') {
+        *members = sim_adapter_members(self, UINT64_MAX);
+        return;
+    }
+    sim_adapter__current = (struct sim_adapter *)base;
+    memset(members, 0, sizeof *members);
+    self->library->members(self, members);
+}
+
 /* Ends the step's answers. Applied entries wait only for the writes before the
  * last of them, and one that is out of order follows the others to the checker.
  */
@@ -608,6 +830,112 @@ static inline void sim_adapter__propose(struct sim_adapter *self,
     }
 }
 
+/* Rejects an operator's request, and returns true, unless the node leads and
+ * has shown all that it has committed. */
+static inline bool sim_adapter__puts_off(struct sim_adapter *self,
+                                         const struct sim_view *view,
+                                         uint64_t tag)
+{
+    if (!sim_adapter__may_lead(self, view)) {
+        sim_answers_reject(&self->answers, tag, SIM_NOT_LEADER, view->leader);
+        return true;
+    }
+    if (sim_adapter__leads_early(self, view) ||
+        sim_adapter__waits_for(self, self->commit_write)) {
+        sim_answers_reject(&self->answers, tag, SIM_LATER, SIM_NONE);
+        return true;
+    }
+    return false;
+}
+
+static inline enum sim_member_role
+sim_adapter__role(const struct sim_configuration *members, uint32_t id)
+{
+    return sim_set_has(&members->voters, id)     ? SIM_VOTER
+           : sim_set_has(&members->learners, id) ? SIM_LEARNER
+                                                 : SIM_NON_MEMBER;
+}
+
+static inline struct sim_change
+sim_adapter__change_of(const struct sim_adapter *self,
+                       const struct sim_input *input)
+{
+    struct sim_configuration old = sim_adapter_members(self, UINT64_MAX);
+    struct sim_change change = {SIM_NONE, SIM_NON_MEMBER, SIM_NON_MEMBER,
+                                input->change.members, input->change.joint};
+    uint32_t n_changed = 0;
+    for (uint32_t id = 1; id <= self->options.n_nodes; id++) {
+        if (sim_adapter__role(&old, id) !=
+            sim_adapter__role(change.members, id)) {
+            change.server = n_changed++ == 0 ? id : SIM_NONE;
+            change.old_role = sim_adapter__role(&old, id);
+            change.role = sim_adapter__role(change.members, id);
+        }
+    }
+    return change;
+}
+
+static inline void sim_adapter__change(struct sim_adapter *self,
+                                       const struct sim_input *input)
+{
+    uint64_t tag = input->change.tag;
+    struct sim_view view = sim_adapter__view(self);
+    if (sim_adapter__puts_off(self, &view, tag)) {
+        return;
+    }
+
+    struct sim_change change = sim_adapter__change_of(self, input);
+    struct sim_position position = {view.hard_state.term,
+                                    self->library->change(self, &change)};
+    if (position.index != 0) {
+        sim_answers_accept(&self->answers, tag, position);
+    } else {
+        sim_answers_reject(&self->answers, tag, SIM_LATER, SIM_NONE);
+    }
+}
+
+static inline void sim_adapter__transfer(struct sim_adapter *self,
+                                         const struct sim_input *input)
+{
+    const struct sim_position nowhere = {0, 0};
+    uint64_t tag = input->transfer.tag;
+    uint32_t to = input->transfer.to;
+    struct sim_view view = sim_adapter__view(self);
+    if (sim_adapter__puts_off(self, &view, tag)) {
+        return;
+    }
+
+    struct sim_set others = sim_adapter_members(self, UINT64_MAX).voters;
+    sim_set_remove(&others, self->options.id);
+    if (to != SIM_NONE && !sim_set_has(&others, to)) {
+        sim_answers_reject(&self->answers, tag, SIM_NEVER_SO, SIM_NONE);
+    } else if (self->library->transfer(self, to)) {
+        sim_answers_accept(&self->answers, tag, nowhere);
+    } else {
+        sim_answers_reject(&self->answers, tag, SIM_LATER, SIM_NONE);
+    }
+}
+
+static inline void sim_adapter__request(struct sim_adapter *self,
+                                        const struct sim_input *input)
+{
+    const struct sim_library *library = self->library;
+    if (input->kind == SIM_INPUT_CHANGE && library->change != NULL) {
+        sim_adapter__change(self, input);
+    } else if (input->kind == SIM_INPUT_TRANSFER && library->transfer != NULL) {
+        sim_adapter__transfer(self, input);
+    } else if (library->request != NULL) {
+        library->request(self, input);
+    } else {
+        SIM_ADAPTER__FAIL(self, "its features need request()");
+    }
+
+    /* A library that blocks has already taken that save for a success. */
+    if (input->kind == SIM_INPUT_FAILED && library->written == NULL) {
+        sim_adapter_stop(self, "a write failed");
+    }
+}
+
 static inline void sim_adapter__dispatch(struct sim_adapter *self,
                                          const struct sim_input *input)
 {
@@ -642,11 +970,7 @@ static inline void sim_adapter__dispatch(struct sim_adapter *self,
     case SIM_INPUT_READ:
     case SIM_INPUT_SNAPSHOT:
     case SIM_INPUT_FAILED:
-        if (library->request != NULL) {
-            library->request(self, input);
-        } else {
-            SIM_ADAPTER__FAIL(self, "its features need request()");
-        }
+        sim_adapter__request(self, input);
         break;
     }
 }
@@ -657,18 +981,25 @@ sim_adapter__step(struct sim_node *base, const struct sim_input *input,
 {
     struct sim_adapter *self = (struct sim_adapter *)base;
     if (self->error[0] != '\0') {
-        return SIM_NODE_REFUSED;
+        return self->has_stopped ? SIM_NODE_STOPPED : SIM_NODE_REFUSED;
     }
     sim_adapter__current = self;
     if (input->kind == SIM_INPUT_START) { /* Its answers began in create(). */
         self->started_us = input->now_us;
+        self->calls = input->start.calls;
     } else {
+        self->may_fail = self->calls != NULL;
         sim_answers_begin(&self->answers);
     }
     self->now_us = input->now_us - self->started_us;
     self->hears_leader = false;
 
     sim_adapter__dispatch(self, input);
+    self->may_fail = false;
+    if (self->has_stopped) {
+        outputs->count = 0;
+        return SIM_NODE_STOPPED;
+    }
 
     if (self->has_new_timer) {
         sim_answers_timer(&self->answers, input->now_us + self->timer_delay_us);
@@ -782,6 +1113,7 @@ static inline void sim_adapter__destroy(struct sim_node *base)
     }
     sim_adapter__current = NULL;
     sim_answers_free(&self->answers);
+    sim_members__free(self->members);
     free(self->draft);
     free(self);
 }
@@ -801,7 +1133,8 @@ static inline struct sim_node *sim_adapter__create(
     self->tick_us = (tick_ms > 0 ? tick_ms : 1) * 1000;
     self->random_state = options->random_seed;
     self->saved = image->hard_state;
-    self->may_be_alone = options->n_nodes == 1 || type->bootstrap != NULL;
+    self->may_be_alone = options->n_nodes == 1 ||
+                         (type->bootstrap != NULL && library->change == NULL);
     self->may_commit_early = self->may_be_alone;
     sim_answers_init(&self->answers, image, library->written == NULL);
     sim_answers_begin(&self->answers);
@@ -813,7 +1146,9 @@ static inline struct sim_node *sim_adapter__create(
     }
 
     struct sim_image disk = *image;
-    if (sim_adapter__is_fixed(type) && disk.snapshot.meta_size > 0) {
+    if (library->change != NULL) {
+        sim_adapter__load_members(self, &disk);
+    } else if (sim_adapter__is_fixed(type) && disk.snapshot.meta_size > 0) {
         disk.snapshot.meta_size--;
     }
     self->loaded_snapshot = disk.snapshot.position;
@@ -832,6 +1167,18 @@ static inline struct sim_node *sim_adapter__create(
 
 /* --- the shared object ---------------------------------------------------- */
 
+static inline void sim_adapter__declare_members(struct sim_node_type *type)
+{
+    type->features |= SIM_FEATURE_MEMBERS;
+    type->assumes |= SIM_ASSUMES_KNOWN_FIRST_MEMBERS;
+    if ((type->features & SIM_FEATURE_JOINT) == 0) {
+        type->assumes |= SIM_ASSUMES_SINGLE_CHANGES;
+    }
+    type->bootstrap = sim_members__write;
+    type->configuration = sim_members__read;
+    type->snapshot_configuration = sim_members__read;
+}
+
 /* Returns the library's node type, without create(). */
 static inline struct sim_node_type
 sim_adapter__type(const struct sim_library *library)
@@ -846,6 +1193,15 @@ sim_adapter__type(const struct sim_library *library)
     }
     if (library->written != NULL) {
         type.assumes |= SIM_ASSUMES_LATE_MESSAGES;
+    }
+    if (library->change != NULL) {
+        sim_adapter__declare_members(&type);
+    }
+    if (library->members != NULL) {
+        type.members = sim_adapter__show_members;
+    }
+    if (library->transfer != NULL) {
+        type.features |= SIM_FEATURE_TRANSFER;
     }
     if (sim_adapter__is_fixed(&type)) {
         type.bootstrap = NULL;

@@ -342,6 +342,11 @@ static void reset_peers(const struct sim_settings *settings,
     node->unheard_us = 0;
 }
 
+void sim_settings_call_failed(struct sim_settings *settings, uint32_t node)
+{
+    settings->nodes[node].has_failed_call = true;
+}
+
 void sim_settings_step(struct sim_settings *settings,
                        const struct sim_observation *seen)
 {

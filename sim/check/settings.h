@@ -27,6 +27,9 @@ void sim_settings_boot(struct sim_settings *settings, uint32_t node,
                        const struct sim_view *view,
                        const struct sim_configuration *members);
 
+/* Notes that a call of the node has failed, so that it may miss heartbeats. */
+void sim_settings_call_failed(struct sim_settings *settings, uint32_t node);
+
 /* Checks a step after the checker has. */
 void sim_settings_step(struct sim_settings *settings,
                        const struct sim_observation *seen);

@@ -36,6 +36,7 @@ struct settings_asker {
 
 /* What is known of one node since its start. Times are by its own clock. */
 struct settings_node {
+    bool has_failed_call; /* Since its last start. */
     const struct sim_node_options *options;
     struct sim_configuration members; /* the configuration that it uses */
     bool saw_priorities;    /* a member had a priority since its start */

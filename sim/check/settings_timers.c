@@ -65,7 +65,8 @@ static void check_heartbeats(struct sim_settings *settings, uint32_t id)
     struct sim_set members = sim_configuration_members(&node->members);
     uint64_t interval_us = node->options->heartbeat_interval_us;
     for (uint32_t to = sim_set_next(&members, SIM_NONE);
-         to != SIM_NONE && node->options->failed_allocations_ppm == 0;
+         to != SIM_NONE && !node->has_failed_call &&
+         node->options->failed_allocations_ppm == 0;
          to = sim_set_next(&members, to)) {
         if (to != id &&
             is_first_violation(settings, node->peers[to].sent_us + interval_us <

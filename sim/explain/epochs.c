@@ -183,6 +183,7 @@ static const struct {
     {SIM_STATE_DISK_HUNG, "has a disk that hangs", "have disks that hang"},
     {SIM_STATE_DISK_FAULTY, "has a disk that is slow or fails",
      "have disks that are slow or fail"},
+    {SIM_STATE_CALLS_FAIL, "has calls that fail", "have calls that fail"},
 };
 
 void why__add_faults(struct sim_text *text, const struct sim_recorder *rec,

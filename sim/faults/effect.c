@@ -18,10 +18,11 @@ static bool is_up(const struct sim_cluster *cluster, uint32_t node)
 static struct fault_use use_of(const struct sim_cluster *cluster,
                                const struct sim_set *nodes)
 {
-    struct fault_use use = {0, 0};
+    struct fault_use use = {0, 0, 0};
     SIM_SET_FOR_EACH (node, nodes) {
         use.starts += cluster->machines[node].incarnation;
         use.writes += cluster->machines[node].last_write_id;
+        use.failed_calls += cluster->machines[node].calls.n_injected;
     }
     return use;
 }
@@ -136,6 +137,12 @@ static const char *why_clocks_idle(const struct sim_injector *injector,
     return idle;
 }
 
+static const char *why_calls_idle(struct active_fault *fault)
+{
+    fault->awaited = sim_world_event_nodes(fault->event);
+    return "no call failed in that time";
+}
+
 /* --- notes ---------------------------------------------------------------- */
 
 /* Returns the note of a step's or a nemesis' action, or NULL for another. */
@@ -162,6 +169,8 @@ void injector__note_effect(struct sim_injector *injector,
                       ? why_disks_idle(injector, fault)
                   : fault->action->kind == SIM_ACTION_CLOCK
                       ? why_clocks_idle(injector, fault)
+                  : fault->action->kind == SIM_ACTION_FAIL_CALLS
+                      ? why_calls_idle(fault)
                       : NULL;
     fault->used = use_of(injector->cluster, &fault->awaited);
     if (note != NULL) {
@@ -176,9 +185,11 @@ void injector__judge_effect(const struct sim_injector *injector,
     struct fault_note *note = note_of(injector, fault->action);
     struct fault_use used = use_of(injector->cluster, &fault->awaited);
     if (note != NULL && fault->idle != NULL) {
-        note->had_effect = note->had_effect ||
-                           used.starts != fault->used.starts ||
+        bool has_written = used.starts != fault->used.starts ||
                            used.writes != fault->used.writes;
+        note->had_effect =
+            note->had_effect || used.failed_calls != fault->used.failed_calls ||
+            (has_written && fault->action->kind != SIM_ACTION_FAIL_CALLS);
         fault->idle = NULL; /* what comes later is not its doing */
     }
 }

@@ -145,13 +145,11 @@ static bool disturb_disk(struct sim_injector *injector,
     return true;
 }
 
-/* Ends a fault of the disk. A node that went down because a write failed starts
- * again, unless it is to be down for another reason. */
-static void restore_disk(struct sim_injector *injector, uint32_t node)
+/* Starts a node that went down because a write or a call failed, unless it is
+ * to be down for another reason. */
+static void start_after_error(struct sim_injector *injector, uint32_t node)
 {
     const struct sim_machine *machine = &injector->cluster->machines[node];
-    update_disk(injector, node);
-    sim_cluster_stop_if_disk_failed(injector->cluster, node);
     if (machine->node == NULL && machine->stopped_by_disk &&
         !sim_disk_is_full(machine->disk) &&
         injector__latest(injector, SETS_DOWN, node) == NULL) {
@@ -159,11 +157,45 @@ static void restore_disk(struct sim_injector *injector, uint32_t node)
     }
 }
 
+static void restore_disk(struct sim_injector *injector, uint32_t node)
+{
+    update_disk(injector, node);
+    sim_cluster_stop_if_disk_failed(injector->cluster, node);
+    start_after_error(injector, node);
+}
+
 static bool corrupt(struct sim_injector *injector,
                     const struct sim_action *action, uint32_t node)
 {
     return sim_cluster_corrupt(injector->cluster, node, action->record,
                                action->beyond);
+}
+
+/* --- calls ---------------------------------------------------------------- */
+
+/* Sets each chance of an error from the latest fault that has one. */
+static void update_calls(struct sim_injector *injector, uint32_t node)
+{
+    uint32_t *failing_ppm = injector->cluster->machines[node].calls.failing_ppm;
+    for (uint32_t kind = 0; kind < SIM_CALL_KIND_COUNT; kind++) {
+        const struct sim_action *latest =
+            injector__latest(injector, SETS_CALLS + kind, node);
+        failing_ppm[kind] = latest != NULL ? latest->failing_ppm[kind] : 0;
+    }
+}
+
+static bool fail_calls(struct sim_injector *injector,
+                       const struct sim_action *action, uint32_t node)
+{
+    (void)action;
+    update_calls(injector, node);
+    return true;
+}
+
+static void restore_calls(struct sim_injector *injector, uint32_t node)
+{
+    update_calls(injector, node);
+    start_after_error(injector, node);
 }
 
 /* --- links ---------------------------------------------------------------- */
@@ -310,6 +342,7 @@ static const struct fault_handler handlers[SIM_ACTION_KIND_COUNT] = {
     [SIM_ACTION_CLOCK] = {.apply_at = disturb_clock, .undo_at = restore_clock},
     [SIM_ACTION_EXPIRE] = {.apply_at = expire_timer},
     [SIM_ACTION_DISK] = {.apply_at = disturb_disk, .undo_at = restore_disk},
+    [SIM_ACTION_FAIL_CALLS] = {fail_calls, .undo_at = restore_calls},
     [SIM_ACTION_CORRUPT] = {.apply_at = corrupt},
     [SIM_ACTION_PARTITION] = {.apply = cut, .undo = end_cut},
     [SIM_ACTION_ISOLATE] = {.apply = cut, .undo = end_cut},

@@ -100,6 +100,13 @@ static uint32_t settings_of(const struct sim_action *action)
                (uint32_t)action->full << SETS_FULL |
                (uint32_t)action->hangs << SETS_HUNG;
     }
+    if (action->kind == SIM_ACTION_FAIL_CALLS) {
+        uint32_t settings = 0;
+        for (enum sim_call_kind kind = 0; kind < SIM_CALL_KIND_COUNT; kind++) {
+            settings |= (uint32_t)sim_action_fails(action, kind) << kind;
+        }
+        return settings << SETS_CALLS;
+    }
     return action->kind == SIM_ACTION_CLOCK   ? 1u << SETS_CLOCK
            : action->kind == SIM_ACTION_PAUSE ? 1u << SETS_PAUSED
            : halts(action)                    ? 1u << SETS_DOWN

@@ -13,6 +13,7 @@
  * summed. A change during a fault shows that the fault affected one of them. */
 struct fault_use {
     uint64_t starts, writes;
+    uint64_t failed_calls; /* Their calls that faults have failed. */
 };
 
 /* Whether an action's faults had an effect, to report those without one. */
@@ -43,7 +44,8 @@ enum node_setting {
     SETS_FSYNC_ERRORS, /* The chance that an fsync fails. */
     SETS_FULL,         /* The disk is full. */
     SETS_HUNG,         /* The disk does not complete writes. */
-    NODE_SETTINGS
+    SETS_CALLS, /* The first of the chances for each enum sim_call_kind. */
+    NODE_SETTINGS = SETS_CALLS + SIM_CALL_KIND_COUNT
 };
 
 /* The faults with one setting at one node, oldest first. A fault that ends

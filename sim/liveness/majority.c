@@ -112,7 +112,8 @@ static struct survey survey_of(const struct sim_cluster *cluster,
                             .clocks = sim_injector_faulty_clocks(injector)};
     struct sim_set usable = {0};
     for (uint32_t node = 1; node <= cluster->n; node++) {
-        if (cluster->machines[node].exempt.damaged_file) {
+        if (cluster->machines[node].exempt.damaged_file ||
+            sim_cluster_has_call_errors(cluster, node)) {
             sim_set_add(&survey.disks, node);
         }
         if (sim_set_has(nodes, node) && sim_cluster_runs(cluster, node) &&

@@ -165,8 +165,8 @@ bool sim_epoch_has_faults(const struct sim_epoch *epoch,
         const struct sim_epoch_node *own = &epoch->of[node];
         struct sim_set bad = sim_set_union(&own->blocked, &own->degraded);
         struct sim_set good = sim_set_without(among, &bad);
-        if ((own->states & (SIM_STATES_NOT_WORKING | SIM_STATE_DISK_FAULTY)) !=
-                0 ||
+        if ((own->states & (SIM_STATES_NOT_WORKING | SIM_STATE_DISK_FAULTY |
+                            SIM_STATE_CALLS_FAIL)) != 0 ||
             sim_epoch_has_wrong_clock(epoch, node) ||
             !sim_set_equal(&good, among)) {
             return true;

@@ -54,8 +54,9 @@ enum sim_state {
      * majority */
     SIM_STATE_OUT_OF_REACH = 1 << 14,
 
-    /* This is for a node again: */
-    SIM_STATE_BUSY = 1 << 15, /* paused by its busy state machine */
+    /* These are for a node again: */
+    SIM_STATE_BUSY = 1 << 15,       /* paused by its busy state machine */
+    SIM_STATE_CALLS_FAIL = 1 << 16, /* its saves, sends or allocations do */
 
     /* A node works unless it has one of these. */
     SIM_STATES_NOT_WORKING =

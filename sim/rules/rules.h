@@ -65,6 +65,10 @@ struct sim_rule {
     /* Leases rely on the rule: after a violation, a leader is not at fault for
      * a stale lease. */
     bool leases_rely;
+    /* Whether this rule of safety requires a save, so that a node whose call
+     * has failed is excused from it, as it is from all rules of availability.
+     */
+    bool needs_save;
 };
 
 struct sim_rule_group {

@@ -435,8 +435,8 @@ static const struct sim_rule rules[] = {
     {"higher_term_wins", SIM_SAFETY, REC_FACT_VIOLATION,
      "A server that learns of a higher term adopts it and becomes a follower "
      "(paper, 5.1).",
-     .fault = "ignores a higher term", .step = ignores_higher_term,
-     .off_with = SIM_OFF_NO_MESSAGE_READ},
+     .fault = "ignores a higher term", .needs_save = true,
+     .step = ignores_higher_term, .off_with = SIM_OFF_NO_MESSAGE_READ},
     {"one_vote", SIM_SAFETY, REC_FACT_VOTE,
      "A server votes for at most one candidate in a term, also across crashes "
      "(paper, 5.2).",

@@ -92,11 +92,29 @@ static inline bool sim_action_is_on_links(const struct sim_action *action)
            effect == SIM_EFFECT_LINK;
 }
 
+/* Returns the SIM_FEATURE_... bit of the nodes in which such calls can fail. */
+static inline uint32_t sim_call_feature(enum sim_call_kind kind)
+{
+    return kind == SIM_CALL_SAVE   ? SIM_FEATURE_FAILED_SAVES
+           : kind == SIM_CALL_SEND ? SIM_FEATURE_FAILED_SENDS
+                                   : SIM_FEATURE_FAILED_ALLOCATIONS;
+}
+
+static inline bool sim_action_fails(const struct sim_action *action,
+                                    enum sim_call_kind kind)
+{
+    return action->kind == SIM_ACTION_FAIL_CALLS &&
+           action->failing_ppm[kind] > 0;
+}
+
 /* Returns the SIM_FEATURE_... bits that the action requires of the nodes. */
 static inline uint32_t sim_action_needs(const struct sim_action *action)
 {
-    return sim_action_type(action)->needs |
-           (action->as == SIM_AS_WITNESS ? SIM_FEATURE_WITNESSES : 0u);
+    uint32_t needs = sim_action_type(action)->needs;
+    for (enum sim_call_kind kind = 0; kind < SIM_CALL_KIND_COUNT; kind++) {
+        needs |= sim_action_fails(action, kind) ? sim_call_feature(kind) : 0u;
+    }
+    return needs | (action->as == SIM_AS_WITNESS ? SIM_FEATURE_WITNESSES : 0u);
 }
 
 /* Returns whether it requests a change of the members or of the leader. */

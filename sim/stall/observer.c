@@ -29,6 +29,8 @@ static void note_machines(const struct sim_stall_observer *observer,
             state_if(machine->down_for_good, SIM_STATE_REFUSING) |
             state_if(up && (machine->paused || busy), SIM_STATE_PAUSED) |
             state_if(busy, SIM_STATE_BUSY) |
+            state_if(sim_cluster_has_call_errors(observer->cluster, node),
+                     SIM_STATE_CALLS_FAIL) |
             state_if(sim_set_has(&disks, node), SIM_STATE_DISK_FAULTY) |
             state_if(sim_disk_is_hung(machine->disk), SIM_STATE_DISK_HUNG) |
             state_if(sim_set_has(&clocks, node), SIM_STATE_CLOCK_FAULTY) |

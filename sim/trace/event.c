@@ -201,6 +201,7 @@ static const struct {
     [SIM_WORLD_PAUSE] = {"pause: node ", ""},
     [SIM_WORLD_RESUME] = {"resume: node ", ""},
     [SIM_WORLD_DOWN_BY_WRITE] = {"node ", " is down: a write failed"},
+    [SIM_WORLD_DOWN_BY_CALL] = {"node ", " stops after a failed call"},
     [SIM_WORLD_CORRUPTION_SPARED] =
         {"the disk of node ",
          " is not corrupted: too few intact ones would be left"},
@@ -245,6 +246,19 @@ static void add_slowness(struct sim_text *text,
                                                      : "restore a snapshot");
 }
 
+static void add_failed_call(struct sim_text *text,
+                            const struct sim_world_event *event)
+{
+    if (event->call == SIM_CALL_SEND) {
+        sim_text_add(text, "a send of node %u to node %" PRIu64 " fails",
+                     event->node, event->number);
+    } else {
+        sim_text_add(text, "%s of node %u fails",
+                     event->call == SIM_CALL_SAVE ? "a save" : "an allocation",
+                     event->node);
+    }
+}
+
 static void add_claim(struct sim_text *text,
                       const struct sim_world_event *event)
 {
@@ -274,6 +288,8 @@ static void add_description(struct sim_text *text,
         add_departure(text, kind == SIM_WORLD_CRASH ? "crash" : "stop", event);
     } else if (kind == SIM_WORLD_SLOW_APPLY || kind == SIM_WORLD_SLOW_RESTORE) {
         add_slowness(text, event);
+    } else if (kind == SIM_WORLD_CALL_FAILED) {
+        add_failed_call(text, event);
     } else if (kind == SIM_WORLD_EXIT) {
         sim_text_add(text, "node %u exits with code %llu", node, number);
     } else if (kind == SIM_WORLD_WRITE_FAILED) {

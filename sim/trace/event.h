@@ -27,6 +27,8 @@ enum sim_world_event_kind {
     SIM_WORLD_RESUME,
     SIM_WORLD_WRITE_FAILED,  /* `number` identifies the write. */
     SIM_WORLD_DOWN_BY_WRITE, /* A failed write took the node down. */
+    SIM_WORLD_CALL_FAILED,   /* With `call`; `number` is a send's receiver. */
+    SIM_WORLD_DOWN_BY_CALL,  /* The node stopped itself after a failed call. */
     /* Durable writes are lost; `term` and `number` entries are left. */
     SIM_WORLD_WRITES_LOST,
     SIM_WORLD_FILES, /* `text` says what has happened to the node's files. */
@@ -80,9 +82,10 @@ struct sim_world_event {
     bool has_unfinished;
     enum sim_unfinished unfinished;
     enum sim_record record; /* The kind of disk record that is corrupted. */
-    uint64_t term;          /* The node's term. */
-    uint64_t number;        /* A count, id, index or duration, by kind. */
-    const char *text;       /* Words for the trace; see each kind above. */
+    enum sim_call_kind call;
+    uint64_t term;    /* The node's term. */
+    uint64_t number;  /* A count, id, index or duration, by kind. */
+    const char *text; /* Words for the trace; see each kind above. */
     struct sim_world_request request;
 };
 

@@ -36,6 +36,7 @@ PUBLIC = {
     "sim/configuration.h": "sim/node",
     "sim/library.h": "sim/node",
     "sim/library_internal.h": "sim/node",
+    "sim/library_members.h": "sim/node",
     "sim/node.h": "sim/node",
     "sim/simulation.h": "sim/run",
 }

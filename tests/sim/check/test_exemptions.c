@@ -426,6 +426,8 @@ static const struct cases {
      "## A leader may append entries of its own"},
     {"stale_reads", NULL, "tests/commands/node_native_stale.t",
      "## An old value is", "## An acknowledged write that is lost fails"},
+    {"failed_call", NULL, "tests/commands/library_calls.t",
+     "## A library that handles each error", "## An ignored error"},
     {"exited", NULL, "tests/commands/node_native_ends.t",
      "## A server that exits on purpose", "## A member that keeps exiting"},
     {"removed", NULL, "tests/commands/node_native_admin.t",
@@ -452,8 +454,9 @@ static bool case_contains(const char *transcript, const char *title,
 static void expect_cases(const struct row *row, const struct cases *of)
 {
     if (of->run == NULL) {
-        cr_expect(sim_check_named(row->relaxes) != SIM_CHECK_COUNT, "%s",
-                  row->relaxes);
+        cr_expect(sim_check_named(row->relaxes) != SIM_CHECK_COUNT ||
+                      sim_rule_named(row->relaxes) != NULL,
+                  "%s", row->relaxes);
         cr_expect(sim_check_named(row->found_by) != SIM_CHECK_COUNT, "%s",
                   row->found_by);
         cr_expect(case_contains(of->transcript, of->history,

@@ -132,10 +132,12 @@ Test(asks, knows_what_is_used)
 Test(asks, names_each_feature)
 {
     for (uint32_t feature = 1; feature != 0; feature <<= 1) {
-        bool is_one = (feature & (SIM_FEATURES_ALL | SIM_FEATURE_INITIAL_LOGS |
-                                  SIM_FEATURE_LOST_WRITES | SIM_FEATURE_FILES |
-                                  SIM_FEATURE_SERVICE | SIM_FEATURE_CORRUPTION |
-                                  SIM_FEATURE_UPGRADE)) != 0;
+        bool is_one =
+            (feature & (SIM_FEATURES_ALL | SIM_FEATURE_INITIAL_LOGS |
+                        SIM_FEATURE_LOST_WRITES | SIM_FEATURE_FILES |
+                        SIM_FEATURE_SERVICE | SIM_FEATURE_CORRUPTION |
+                        SIM_FEATURE_UPGRADE | SIM_FEATURE_FAILED_SAVES |
+                        SIM_FEATURE_FAILED_SENDS)) != 0;
         cr_expect_eq(sim_feature_name(feature) != NULL, is_one, "%x", feature);
     }
     cr_expect_str_eq(sim_feature_name(SIM_FEATURE_BACK_PRESSURE),

@@ -69,6 +69,8 @@ static const struct exemption {
     {"faults.crash=minority without leader",
      "It is for scripts; \"minority\" draws the same nodes."},
     {"faults.clock.only_time_of_day", "raft/ does not read the time of day."},
+    {"faults.fail_calls",
+     "raft/ neither saves nor sends itself; it is a topic."},
     {"faults.upgrade", "raft/ has one version in a run; it is a topic."},
     {"nemeses.lost_writes", "Raft survives it only in a removed server."},
     {"faults.beyond", BEYOND_RAFT},

@@ -17,6 +17,8 @@ const struct example example_rows[] = {
      .words = "stop shutdown graceful"},
     {"faults.upgrade", "A server restarts with its new version, if it has one",
      LASTING, .words = "upgrade version"},
+    {"faults.fail_calls", "Some requests for memory fail", LASTING,
+     .words = "calls malloc allocation memory oom"},
     {"faults.pause", "A follower freezes at a random time",
      "{'at': '1s..4s', @, 'for': '500ms'}",
      .words = "pause freeze hang suspend sleep stall gc", .is_common = true},

@@ -57,6 +57,7 @@ static const char *const patterns[] = {
     [SIM_WORLD_PAUSE] = "@ pause[s|]",
     [SIM_WORLD_RESUME] = "@ resume[s|]",
     [SIM_WORLD_DOWN_BY_WRITE] = "@ go[es|] down after a failed write",
+    [SIM_WORLD_DOWN_BY_CALL] = "@ stop[s|] after a failed call",
     [SIM_WORLD_WRITES_LOST] = "the disk[|s] of @ lose[s|] durable writes",
     [SIM_WORLD_CORRUPTION_SPARED] =
         "@ [is|are] spared, to keep enough disks intact",

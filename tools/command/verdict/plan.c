@@ -11,7 +11,9 @@
 #include "tools/command/program/program.h"
 
 /* Optional features, which are not reported as missing if a Raft lacks them. */
-#define OPT_INS ((uint32_t)SIM_FEATURE_UPGRADE | SIM_FEATURE_CORRUPTION)
+#define FAILED_CALLS                                                           \
+    ((uint32_t)SIM_FEATURE_FAILED_SAVES | SIM_FEATURE_FAILED_SENDS)
+#define OPT_INS (FAILED_CALLS | SIM_FEATURE_UPGRADE | SIM_FEATURE_CORRUPTION)
 
 /* A swarm may be about one of these features. If it draws another that the Raft
  * lacks, such as members, the run goes without. */
@@ -67,6 +69,9 @@ static enum test_omission check_script(const struct test_target *target,
 {
     const struct scope *scope = &target->scope;
     uint32_t lacks = scenario->needs & ~target->features;
+    if ((lacks & FAILED_CALLS) != 0) {
+        return OMITTED_FOR_CALLS;
+    }
     if ((lacks & OPT_INS) != 0) {
         return (lacks & SIM_FEATURE_UPGRADE) != 0 ? OMITTED_FOR_UPGRADE
                                                   : OMITTED_FOR_CORRUPTION;

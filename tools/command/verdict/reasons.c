@@ -18,6 +18,8 @@ const struct test_omission_text test_omission_texts[TEST_OMISSIONS] = {
         {"own_leases", "a scenario cannot control the node's own leases"},
     [OMITTED_FOR_CLUSTER_SIZE] =
         {"cluster_size", "the node does not run in a cluster of that size"},
+    [OMITTED_FOR_CALLS] =
+        {"calls", "the node is not an adapter that lets such calls fail"},
     [OMITTED_FOR_UPGRADE] = {"upgrade", "the node has no new version"},
     [OMITTED_FOR_CORRUPTION] =
         {"corruption",

@@ -46,6 +46,7 @@ enum test_omission {
     OMITTED_FOR_FEATURE,      /* The node lacks a feature that it needs. */
     OMITTED_FOR_OWN_LEASES,   /* It cannot control the node's lease reads. */
     OMITTED_FOR_CLUSTER_SIZE, /* The Raft cannot run with that many nodes. */
+    OMITTED_FOR_CALLS,        /* No adapter lets such calls fail. */
     OMITTED_FOR_UPGRADE,      /* The node has no version to upgrade to. */
     OMITTED_FOR_CORRUPTION,   /* The node does not detect corruption. */
     OMITTED_FOR_BASELINE,     /* The baseline is older than it. */

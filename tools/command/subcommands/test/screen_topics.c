@@ -56,6 +56,7 @@ bool test_is_listed(const struct test_verdict *verdict, uint32_t topic)
 {
     return test_topic_result(verdict, topic) != TEST_NOT_TESTED ||
            (test_topics[topic].kind != TOPIC_FOLLOW_UP &&
+            verdict->skipped[topic] != OMITTED_FOR_CALLS &&
             verdict->skipped[topic] != OMITTED_FOR_UPGRADE &&
             verdict->skipped[topic] != OMITTED_FOR_CORRUPTION &&
             (test_topics[topic].needs & verdict->lacks) == 0);
