@@ -2,7 +2,7 @@
  * it can attribute a crash, a hang or a printed line to a node and a step.
  *
  * A process has at most one monitor, because signals and standard streams
- * belong to the process too. A monitor has no effect on a run. */
+ * belong to the process too. A monitor has no effect on the simulator. */
 #ifndef SIM_MONITOR_H
 #define SIM_MONITOR_H
 
@@ -20,6 +20,7 @@ struct sim_node_call {
     uint64_t number;  /* Counts the calls of all runs. */
     uint64_t step;    /* The run's latest step; 0 before the first. */
     uint64_t time_us; /* Virtual time. */
+    uintptr_t run;    /* Tells apart the runs that exist at once. */
     uint32_t node;
     uint32_t function; /* An enum sim_node_function. */
 };
@@ -30,6 +31,10 @@ struct sim_monitor {
     void (*begin_run)(void);
     void (*end_run)(void);
     volatile struct sim_node_call *call; /* The runs keep this up to date. */
+    /* These may be NULL. One comes just before a node's create(), and the other
+     * after each call, while `call` still describes that. */
+    void (*begin_node)(uint64_t random_seed);
+    void (*end_call)(void);
 };
 
 /* NULL by default. Set it only while no run exists. */

@@ -17,6 +17,7 @@ static inline void cluster__begin_call(struct sim_cluster *cluster,
         call->number++;
         call->step = cluster->step;
         call->time_us = cluster->now_us;
+        call->run = (uintptr_t)cluster;
         call->node = node;
         call->function = function;
     }
@@ -26,6 +27,9 @@ static inline void cluster__end_call(struct sim_cluster *cluster)
 {
     cluster->calling = SIM_NONE;
     if (sim_monitor != NULL) {
+        if (sim_monitor->end_call != NULL) {
+            sim_monitor->end_call();
+        }
         sim_monitor->call->function = SIM_FUNCTION_NONE;
     }
 }

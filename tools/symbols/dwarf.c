@@ -2,6 +2,7 @@
  * because they need .debug_aranges, which clang does not write, and they miss
  * functions that are described within other ones, such as lambdas. */
 #include <dwarf.h>
+#include <gelf.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
@@ -256,6 +257,39 @@ uint64_t symbols__address_of(const char *path, const char *name)
         }
     }
     return 0;
+}
+
+static bool is_writable(Elf *file, GElf_Word section)
+{
+    GElf_Shdr header;
+    return libdw.gelf_getshdr(libdw.elf_getscn(file, section), &header) !=
+               NULL &&
+           (header.sh_flags & SHF_WRITE) != 0;
+}
+
+struct symbol_variables symbols_variables(const char *path)
+{
+    struct symbol_variables list = {.count = 0};
+    Dwfl_Module *module = libdw_module(path);
+    if (module == NULL || symbols__address_of(path, "_cgo_topofstack") != 0) {
+        return list;
+    }
+    int count = libdw.dwfl_module_getsymtab(module);
+    for (int i = 0; i < count; i++) {
+        GElf_Sym symbol;
+        GElf_Addr address;
+        GElf_Word section;
+        Elf *file;
+        const char *name = libdw.dwfl_module_getsym_info(
+            module, i, &symbol, &address, &section, &file, NULL);
+        if (name != NULL && GELF_ST_TYPE(symbol.st_info) == STT_OBJECT &&
+            symbol.st_size > 0 && is_writable(file, section)) {
+            SIM_PUSH(list.items, list.count, list.capacity,
+                     (struct symbol_variable){symbols__variable_name(name),
+                                              address, symbol.st_size});
+        }
+    }
+    return list;
 }
 
 bool symbols_has_source(const char *path)

@@ -21,4 +21,7 @@ uint64_t symbols__address_of(const char *path, const char *name);
  * caller frees it. */
 char *symbols__readable_name(const char *symbol);
 
+/* Returns the name of a symbol's variable, to be freed. */
+char *symbols__variable_name(const char *symbol);
+
 #endif

@@ -149,3 +149,20 @@ char *symbols__readable_name(const char *symbol)
     }
     return name;
 }
+
+/* A static variable in a function of C is "count.0" with gcc, and "tick.count"
+ * with clang. */
+char *symbols__variable_name(const char *symbol)
+{
+    char *name = starts_with(symbol, "_Z") ? demangle(symbol) : NULL;
+    if (name != NULL) {
+        cut_rust_hash(name);
+        return name;
+    }
+    name = sim_strdup(symbol);
+    char *dot = strrchr(name, '.');
+    if (dot != NULL && strspn(dot + 1, "0123456789") > 0) {
+        *dot = '\0';
+    }
+    return name;
+}

@@ -54,6 +54,22 @@ struct symbol_addresses {
  * defines it, even without exporting it. Those of the system are left out. */
 void symbols_find_in_libraries(const char *name, struct symbol_addresses *list);
 
+struct symbol_variable {
+    char *name;             /* As in the source. */
+    uint64_t address, size; /* As the file gives them. */
+};
+
+/* The caller frees `items`, and each name. */
+struct symbol_variables {
+    struct symbol_variable *items;
+    size_t count, capacity;
+};
+
+/* Returns the file's static and global variables that are not constant or
+ * thread-local. Go's runtime keeps its state in those, so a file with it has
+ * none. */
+struct symbol_variables symbols_variables(const char *path);
+
 /* Returns whether any of the file's code was built with -g. */
 bool symbols_has_source(const char *path);
 

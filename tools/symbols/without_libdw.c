@@ -21,6 +21,12 @@ uint64_t symbols__address_of(const char *path, const char *name)
     return 0;
 }
 
+struct symbol_variables symbols_variables(const char *path)
+{
+    (void)path;
+    return (struct symbol_variables){.count = 0};
+}
+
 bool symbols_has_source(const char *path)
 {
     (void)path;

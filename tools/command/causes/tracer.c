@@ -76,6 +76,11 @@ static void take_rerun(struct plan *self, const struct plan_batch *batch,
     if (reruns->items[batch->item].request.diagnose &&
         failure_equal(&again->id, &run->id)) {
         failed_run_set(&run->diagnosis, sim_strdup(again->diagnosis));
+    } else if (run->id.type == FAILURE_DIED) {
+        struct diagnosis watched = failed_run_diagnosis(again);
+        diagnosis_copy_shared(&reruns->examples[batch->item]->diagnosis,
+                              &watched);
+        diagnosis_clear(&watched);
     }
 }
 

@@ -84,6 +84,19 @@ void crash_add_printed(struct diagnosis *diagnosis,
     }
 }
 
+void crash_add_shared(struct diagnosis *diagnosis,
+                      const struct crash_record *record)
+{
+    if (record != NULL && record->shared[0] != '\0') {
+        char *text =
+            sim_format("Several nodes have written to %.*s. All nodes run in "
+                       "one process, so check that each has its own state.",
+                       (int)sizeof record->shared, record->shared);
+        diagnosis->shared = diagnosis__copy(&diagnosis->memory, text);
+        free(text);
+    }
+}
+
 /* --- where it was --------------------------------------------------------- */
 
 /* A stack overflows in whatever function comes last. Returns the frame that
@@ -313,6 +326,7 @@ struct crash crash_read(const struct child_end *end)
     diagnosis->statement.allocated = shown_briefly(
         memory, report.allocated, "The memory was allocated here");
     diagnosis__warn_of_edits(diagnosis, NULL);
+    crash_add_shared(diagnosis, record);
     if (record->cause == CRASH_LEAK) {
         if (diagnosis->hint == NULL) {
             diagnosis->hint = "A leak fails a scenario only with "

@@ -26,4 +26,8 @@ struct crash crash_read(const struct child_end *end);
 void crash_add_printed(struct diagnosis *diagnosis,
                        const struct crash_record *record);
 
+/* Sets the sentence on shared variables, if there is a record that has any. */
+void crash_add_shared(struct diagnosis *diagnosis,
+                      const struct crash_record *record);
+
 #endif

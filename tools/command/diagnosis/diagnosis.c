@@ -181,6 +181,11 @@ bool diagnosis_is_same_line(const struct diagnosis_location *a,
             strcmp(a->frames[depth].function, b->frames[depth].function) == 0);
 }
 
+void diagnosis_copy_shared(struct diagnosis *to, const struct diagnosis *from)
+{
+    to->shared = diagnosis__copy(&to->memory, from->shared);
+}
+
 void diagnosis_clear(struct diagnosis *diagnosis)
 {
     diagnosis__free(&diagnosis->memory);

@@ -98,6 +98,8 @@ struct diagnosis {
     const char *input, *way; /* As in struct sim_blame. */
     struct diagnosis_statement statement;
     const char *hint; /* A sentence on how to get the right line, or NULL. */
+    /* A sentence on the static variables that nodes share, or NULL. */
+    const char *shared;
     /* A statement may be guilty, but the build or a limit has kept it hidden.
      */
     bool is_untraced;
@@ -129,6 +131,9 @@ struct diagnosis diagnosis_of_notes(const struct sim_node_type *type,
  * object whose statements can be found on this machine. */
 bool diagnosis_traces_adapter(const char *node,
                               const struct sim_node_type *type);
+
+/* Takes over what a repeat of the run has shown about static variables. */
+void diagnosis_copy_shared(struct diagnosis *to, const struct diagnosis *from);
 
 /* Reads the member "diagnosis" of a JSON report. It skips invalid parts. */
 struct diagnosis diagnosis_read(const struct cJSON *object);
@@ -165,6 +170,9 @@ void diagnosis_print_cause(const struct diagnosis *diagnosis, unsigned indent,
 
 /* Prints the guilty statement with the lines around it, and its callers. */
 void diagnosis_print_statement(const struct diagnosis *diagnosis, FILE *out);
+
+/* Prints which static variables the nodes share, if any. */
+void diagnosis_print_shared(const struct diagnosis *diagnosis, FILE *out);
 
 /* Prints the suspect threads, but only one of those that wait for the same
  * holder of a lock. With `with_ordinary`, it also prints the other threads. */

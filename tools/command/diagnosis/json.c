@@ -131,6 +131,7 @@ void diagnosis_put(struct sim_json_writer *json,
 {
     if (diagnosis->node == SIM_NONE && diagnosis->n_threads == 0 &&
         diagnosis->n_printed == 0 && diagnosis->clue == NULL &&
+        diagnosis->shared == NULL &&
         diagnosis->statement.location.text == NULL) {
         return;
     }
@@ -143,6 +144,7 @@ void diagnosis_put(struct sim_json_writer *json,
     json_put_if_any(json, "input", diagnosis->input);
     json_put_if_any(json, "way", diagnosis->way);
     json_put_if_true(json, "untraced", diagnosis->is_untraced);
+    json_put_if_any(json, "shared", diagnosis->shared);
     json_put_if_any(json, "hint", diagnosis->hint);
     if (diagnosis->node != SIM_NONE ||
         diagnosis->statement.location.text != NULL) {
@@ -323,6 +325,7 @@ struct diagnosis diagnosis_read(const cJSON *object)
     diagnosis.input = diagnosis__copy(memory, json_text(object, "input"));
     diagnosis.way = diagnosis__copy(memory, json_text(object, "way"));
     diagnosis.is_untraced = cJSON_IsTrue(json_member(object, "untraced"));
+    diagnosis.shared = diagnosis__copy(memory, json_text(object, "shared"));
     diagnosis.hint = diagnosis__copy(memory, json_text(object, "hint"));
     diagnosis.statement =
         read_statement(memory, json_member(object, "statement"));

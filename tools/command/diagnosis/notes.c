@@ -92,6 +92,7 @@ void diagnosis__add_notes(struct diagnosis *diagnosis,
     if (result->verdict == SIM_VERDICT_AS_EXPECTED && !result->violated) {
         return;
     }
+    crash_add_shared(diagnosis, guard_record());
     crash_add_printed(diagnosis, guard_record());
     if (diagnosis->n_printed == 0 && notes->n_lines > 0) {
         add_printed(diagnosis, type, result);

@@ -82,6 +82,13 @@ void diagnosis_print_statement(const struct diagnosis *diagnosis, FILE *out)
     }
 }
 
+void diagnosis_print_shared(const struct diagnosis *diagnosis, FILE *out)
+{
+    if (diagnosis->shared != NULL) {
+        terminal_wrap(out, diagnosis->shared, INDENT, terminal_width(out));
+    }
+}
+
 static bool is_stuck_on_holder(const struct diagnosis_thread *thread)
 {
     return thread->is_stuck && thread->holder.text != NULL;

@@ -112,6 +112,7 @@ const char *death_describe(const struct death *death,
 void death_print_diagnosis(const struct death *death, FILE *out)
 {
     diagnosis_print_statement(&death->diagnosis, out);
+    diagnosis_print_shared(&death->diagnosis, out);
     diagnosis_print_printed(&death->diagnosis, PRINTED_LINES, out);
     if (death->is_of_adapter && failure_is_hang(&death->failure)) {
         fputs("    If a step only takes long, raise RAFTSIM_STEP_SECONDS.\n",

@@ -3,7 +3,6 @@
 
 #include "tools/command/guard/guard.h"
 
-#include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
@@ -17,14 +16,18 @@
 #include <unistd.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "sim/configuration.h"
 #include "sim/world/monitor.h"
 #include "tools/command/cli/command.h"
 #include "tools/command/cli/output.h"
+#include "tools/command/guard/chance.h"
 #include "tools/command/guard/leaks.h"
+#include "tools/command/guard/libraries.h"
 #include "tools/command/guard/loop.h"
 #include "tools/command/guard/prints.h"
 #include "tools/command/guard/stack.h"
+#include "tools/command/guard/statics.h"
 #include "tools/command/process/crash_record.h"
 #include "tools/command/process/pool.h"
 #include "tools/command/process/watchdog.h"
@@ -381,6 +384,7 @@ static void begin_run(void)
 static void leave_runs(void)
 {
     guard.n_runs = 0;
+    guard.monitor.end_call = NULL;
     crash_record_own()->thread = 0;
     prints_release();
 }
@@ -388,7 +392,11 @@ static void leave_runs(void)
 static void end_run(void)
 {
     struct crash_record *record = crash_record_own();
-    if (--guard.n_runs > 0 || guard.adapter == NULL) {
+    if (--guard.n_runs > 0) {
+        return;
+    }
+    chance_end_runs();
+    if (guard.adapter == NULL) {
         return;
     }
     /* A node that got no memory may have refused its input or dropped an entry.
@@ -406,7 +414,8 @@ static void end_run(void)
 static void monitor_runs(void)
 {
     guard.monitor =
-        (struct sim_monitor){begin_run, end_run, &crash_record_own()->call};
+        (struct sim_monitor){begin_run, end_run, &crash_record_own()->call,
+                             .begin_node = chance_begin_node};
     sim_monitor = &guard.monitor;
 }
 
@@ -435,7 +444,8 @@ void *guard_load(const char *path)
     }
     begin_run();
     guard.is_loading = true;
-    void *library = dlopen(path, RTLD_NOW | RTLD_LOCAL);
+    void *library = libraries_load(path);
+    chance_redirect();
     guard.is_loading = false;
     guard.loaded_bytes = peak_address_space_bytes();
     leave_runs();
@@ -455,6 +465,33 @@ void guard_unload(void)
 const struct crash_record *guard_record(void)
 {
     return guard.adapter != NULL ? crash_record_own() : NULL;
+}
+
+void guard_watch_statics(bool watches)
+{
+    if (guard.adapter == NULL || guard.n_runs > 0) {
+        return;
+    }
+    crash_record_own()->shared[0] = '\0';
+    statics_end();
+    guard.monitor.end_call =
+        watches && statics_begin() ? statics_compare : NULL;
+}
+
+void guard_add_why_runs_differ(struct sim_text *text)
+{
+    if (guard.adapter == NULL) {
+        return;
+    }
+    struct strvec sources = chance_other_sources();
+    if (crash_record_own()->shared[0] != '\0') {
+        strvec_add(&sources, "%s", crash_record_own()->shared);
+    }
+    if (sources.count > 0) {
+        sim_text_put(text, ", perhaps because the library uses ");
+        strvec_enumerate(text, &sources);
+    }
+    strvec_free(&sources);
 }
 
 void guard_report_to_parent(void)

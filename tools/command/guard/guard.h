@@ -20,6 +20,14 @@ void guard_unload(void);
 /* Returns the record of the latest run, or NULL unless an adapter made it. */
 const struct crash_record *guard_record(void);
 
+/* Clears the record's `shared`, and sets whether the next run fills it. That
+ * slows the run down, so it is for the repeat of a failure. */
+void guard_watch_statics(bool watches);
+
+/* Appends a clause such as ", perhaps because the library uses time()", if the
+ * adapter shows a reason why its runs do not repeat. */
+void guard_add_why_runs_differ(struct sim_text *text);
+
 /* Has the node and the step of later runs stored, whichever Raft they run. The
  * caller's parent reports a death. */
 void guard_report_to_parent(void);

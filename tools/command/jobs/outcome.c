@@ -12,6 +12,7 @@
 #include "sim/check/survivable.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/output.h"
+#include "tools/command/diagnosis/crash.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/post_mortem.h"
 #include "tools/command/process/pool.h"
@@ -375,6 +376,19 @@ struct outcome outcome_of_death(const struct child_end *end,
     return (struct outcome){.failure = death, .replay.end = REPLAY_INTERRUPTED};
 }
 
+/* Only the repeat of a death has watched the static variables. */
+static void add_shared(struct failed_run *death, const struct child_end *end)
+{
+    struct diagnosis diagnosis = failed_run_diagnosis(death);
+    if (diagnosis.shared == NULL) {
+        crash_add_shared(&diagnosis, end->record);
+        if (diagnosis.shared != NULL) {
+            failed_run_set_diagnosis(death, &diagnosis);
+        }
+    }
+    diagnosis_clear(&diagnosis);
+}
+
 /* Drops a first line that has lost its beginning, and ends the last one. */
 void outcome_add_last_steps(struct failed_run *death,
                             const struct child_end *end, bool was_good)
@@ -383,6 +397,7 @@ void outcome_add_last_steps(struct failed_run *death,
     const char *newline = strchr(text, '\n');
     bool is_cut = strlen(text) == POOL_COMPLAINT_SIZE && newline != NULL;
     struct sim_text lines = {0};
+    add_shared(death, end);
     sim_text_put(&lines, is_cut ? newline + 1 : text);
     if (lines.size > 0 && lines.bytes[lines.size - 1] != '\n') {
         sim_text_put(&lines, "\n");

@@ -107,6 +107,7 @@ struct crash_record *crash_record_own(void)
 
 void crash_record_repair(struct crash_record *record)
 {
+    record->shared[CRASH_SITE_SIZE - 1] = '\0';
     record->leak_site[CRASH_SITE_SIZE - 1] = '\0';
     if (record->call.node > SIM_MAX_NODES) {
         record->call.node = SIM_NONE;

@@ -73,6 +73,9 @@ struct crash_record {
     struct crash_stack stack;
     char objects[CRASH_MAX_OBJECTS][CRASH_PATH_SIZE]; /* "" ends the list. */
     char leak_site[CRASH_SITE_SIZE];                  /* For CRASH_LEAK. */
+    /* What several nodes have changed in the latest watched run, such as "the
+     * static variable 'peers'"; or "". */
+    char shared[CRASH_SITE_SIZE];
 
     uint64_t n_lines; /* Of the latest run. `lines` is a ring of the last. */
     struct crash_line lines[CRASH_MAX_LINES];

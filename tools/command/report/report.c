@@ -17,6 +17,7 @@
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/failure/replay.h"
+#include "tools/command/guard/guard.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"
@@ -158,6 +159,17 @@ static void print_difference(FILE *out, const struct report *report,
                       "something besides the scenario and the seed.",
                       2, width);
     }
+
+    struct sim_text reason = {0};
+    if (report->differs) {
+        guard_add_why_runs_differ(&reason);
+    }
+    if (reason.size > 0) {
+        char *sentence = sim_format("The runs differ%s.", reason.bytes);
+        terminal_wrap(out, sentence, 2, width);
+        free(sentence);
+    }
+    free(reason.bytes);
 }
 
 /* Returns whether an explanation need not name the expectation: the violation
@@ -346,6 +358,11 @@ void report_problem(const struct report *report, char text[REPORT_PROBLEM_SIZE])
         snprintf(text, room, "%s: %s", failure_unmet(result)->pointer,
                  failure_unmet(result)->text);
     }
+    if (report->differs) {
+        struct sim_text rest =
+            sim_text_in(text + strlen(text), room - strlen(text));
+        guard_add_why_runs_differ(&rest);
+    }
 }
 
 void report_print_short(const struct report *report, FILE *out)
@@ -449,6 +466,7 @@ static void print_notes(FILE *out, const struct report *report)
         report->options->simulation.node_type, &report->outcome->result);
     keep_only_own_line(&diagnosis.statement.location);
     diagnosis_print_statement(&diagnosis, out);
+    diagnosis_print_shared(&diagnosis, out);
     const struct sim_result *result = &report->outcome->result;
     if (report->is_short && result->verdict == SIM_VERDICT_CONTRACT &&
         result->steps > 0 && diagnosis.statement.location.text == NULL) {

@@ -321,6 +321,8 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
     live.options.explain =
         live.options.explain || options->rule != NULL || options->finds_blame;
     program_begin_notes(live.options.node_type, !options->is_brief);
+    guard_watch_statics(options->simulation.explain || options->finds_blame ||
+                        options->verbose || options->is_replay);
     struct sim_simulation *simulation =
         sim_simulation_new(scenario, &live.options);
     if (options->is_brief && options->keeps_coverage) {
@@ -358,6 +360,22 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
     return simulation;
 }
 
+/* Repeats a run for at most this many slices. Returns it, to be freed. */
+static struct sim_simulation *rerun(const struct sim_scenario *scenario,
+                                    struct sim_options options,
+                                    struct sim_trace_sink *trace,
+                                    uint64_t slices)
+{
+    options.trace = trace;
+    guard_watch_statics(true);
+    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
+    while (slices-- > 0 && !runner_is_interrupted() &&
+           sim_simulation_advance(simulation, SLICE_STEPS) ==
+               SIM_VERDICT_RUNNING) {
+    }
+    return simulation;
+}
+
 bool runner_run_twice(const struct sim_scenario *scenario,
                       const struct runner_options *options,
                       struct progress_bar *bar, struct runner_outcome *outcome,
@@ -366,6 +384,7 @@ bool runner_run_twice(const struct sim_scenario *scenario,
     struct live_run live;
     live_run_begin(&live, options);
     program_begin_notes(live.options.node_type, false);
+    guard_watch_statics(false);
     struct sim_double_check *check =
         sim_double_check_new(scenario, &live.options);
     struct sim_simulation *first = sim_double_check_first(check);
@@ -387,6 +406,11 @@ bool runner_run_twice(const struct sim_scenario *scenario,
     }
     sim_double_check_free(check);
     leaks_check(!differs && leaks_may_fail(&outcome->result));
+    if (differs && guard_record() != NULL) {
+        /* A third run shows whether static variables may be the reason. */
+        sim_simulation_free(rerun(scenario, options->simulation, NULL,
+                                  1 + difference->step / SLICE_STEPS));
+    }
     return differs;
 }
 
@@ -453,21 +477,6 @@ static bool same_end(const struct sim_result *a, const struct sim_result *b)
            a->hash == b->hash && a->violated == b->violated &&
            (!a->violated || (a->violation.property == b->violation.property &&
                              a->violation.step == b->violation.step));
-}
-
-/* Repeats a run for at most this many slices. Returns it, to be freed. */
-static struct sim_simulation *rerun(const struct sim_scenario *scenario,
-                                    struct sim_options options,
-                                    struct sim_trace_sink *trace,
-                                    uint64_t slices)
-{
-    options.trace = trace;
-    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
-    while (slices-- > 0 && !runner_is_interrupted() &&
-           sim_simulation_advance(simulation, SLICE_STEPS) ==
-               SIM_VERDICT_RUNNING) {
-    }
-    return simulation;
 }
 
 bool runner_find_blame(const struct sim_scenario *scenario,

@@ -37,6 +37,7 @@ struct runner_options {
     bool is_brief;       /* Whether to skip statistics, for speed. */
     bool keeps_coverage; /* Whether a brief run counts coverage points. */
     bool is_quiet;       /* Whether to discard what the nodes print. */
+    bool is_replay;      /* Whether it repeats a saved failure. */
     bool finds_blame;    /* Whether runner_run() sets the outcome's `blame`. */
     const char *rule;    /* Name of a rule to check in each step, or NULL. */
 

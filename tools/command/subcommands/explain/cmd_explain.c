@@ -283,9 +283,11 @@ static void print_code_diagnosis(const struct explanation *explanation,
 {
     const struct diagnosis *diagnosis = &explanation->diagnosis;
     bool all = explanation->all;
-    if (diagnosis->statement.location.text != NULL || diagnosis->hint != NULL) {
+    if (diagnosis->statement.location.text != NULL || diagnosis->hint != NULL ||
+        diagnosis->shared != NULL) {
         print_heading("In the source", out);
         diagnosis_print_statement(diagnosis, out);
+        diagnosis_print_shared(diagnosis, out);
     }
     if (diagnosis->n_threads > 0) {
         print_heading("The threads at the end", out);

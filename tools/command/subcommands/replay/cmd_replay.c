@@ -146,6 +146,7 @@ static enum exit_code replay_artifact(struct replayer *replaying,
     struct tail tail = {.is_attached = false};
     struct runner_options first = replaying->runner;
     first.tail = program_is_type(first.simulation.node_type) ? &tail : NULL;
+    first.is_replay = true;
     replay_run(artifact, &first, &outcome, &replay);
     replaying->runner.simulation = first.simulation;
     if (outcome.trace_error != 0) {

@@ -123,6 +123,7 @@ static void print_cause(const struct findings *findings,
         if (cause->example.diagnosis.led_there) {
             diagnosis_print_statement(&cause->example.diagnosis, out);
         }
+        diagnosis_print_shared(&cause->example.diagnosis, out);
         char *identity = identity_describe(&cause->identity);
         fprintf(out, "    Cause: %s\n    Repeat: %s\n", identity,
                 cause->example.run.repro_command);

@@ -230,6 +230,7 @@ void test_print_cause(const struct test_verdict *verdict,
     if (diagnosis->led_there) {
         diagnosis_print_statement(diagnosis, out);
     }
+    diagnosis_print_shared(diagnosis, out);
     diagnosis_print_threads(diagnosis, false, out);
     diagnosis_print_printed(diagnosis, SIZE_MAX, out);
     for (size_t i = 0; i < verdict->findings.count; i++) {

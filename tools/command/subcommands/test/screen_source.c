@@ -130,6 +130,7 @@ static void print_excerpt(const struct diagnosis *diagnosis,
     if (diagnosis->led_there) {
         print_statement(*diagnosis, cut, out);
     }
+    diagnosis_print_shared(diagnosis, out);
     print_threads(*diagnosis, cut, out);
     diagnosis_print_printed(diagnosis, cut->lines, out);
 }
