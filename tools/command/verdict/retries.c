@@ -130,18 +130,25 @@ static bool retry_all(struct test *test, size_t attempt)
 void test_retry_points(struct test *test)
 {
     struct test_verdict *verdict = &test->verdict;
-    /* A failure needs no such proof, and only the nodes' state can give it. */
-    if (!scope_tests_state(&verdict->scope) || test->progress.n_failed > 0) {
-        return;
+    if (!scope_tests_state(&verdict->scope)) {
+        return; /* Only the nodes' state can give the proof. */
     }
+
+    /* A failed test needs it only so that it calls no empty topic passed. */
+    bool has_failed = test->progress.n_failed > 0;
     bool goes_on =
-        test->budget.runs == 0 || test->budget.runs >= test->plan.required_runs;
+        !has_failed && (test->budget.runs == 0 ||
+                        test->budget.runs >= test->plan.required_runs);
     for (size_t i = 0; goes_on && i < N_RETRIES; i++) {
         goes_on = retry_all(test, i) && test->progress.n_failed == 0;
     }
 
     for (size_t i = 0; i < test->plan.count; i++) {
         const struct test_entry *entry = &test->plan.entries[i];
+        if (has_failed &&
+            (entry->has_failed || !test_topics[entry->topic].needs_point)) {
+            continue;
+        }
         if (misses_point(entry)) {
             strvec_add(&verdict->missed_points, "%s", entry->scenario.name);
         } else if (entry->has_run && test->budget.shards > 1) {

@@ -77,6 +77,8 @@ struct test_topic {
     bool runs_twice; /* Whether each run is repeated and compared. */
     /* Whether it tests that the cluster works with a minority of nodes down. */
     bool proves_tolerance;
+    /* Whether it tests nothing unless its one scenario reaches its point. */
+    bool needs_point;
     const char *note; /* Text that is added to its failures, or NULL. */
     /* A further sentence for each kind of node, on what its author can do about
      * such a failure, or NULL. */

@@ -127,11 +127,12 @@ bool test_is_wholly_waived(const struct test_verdict *verdict, uint32_t topic)
 enum test_result test_topic_result(const struct test_verdict *verdict,
                                    uint32_t topic)
 {
-    enum test_result worst =
-        verdict->runs[topic] >
-                verdict->counts[RUN_COUNT_NO_LASTING_FAULT][topic]
-            ? TEST_PASSED
-            : TEST_NOT_TESTED;
+    bool is_empty = verdict->runs[topic] <=
+                        verdict->counts[RUN_COUNT_NO_LASTING_FAULT][topic] ||
+                    (test_topics[topic].needs_point &&
+                     strvec_has(&verdict->missed_points,
+                                test_topics[topic].scenarios[0].name));
+    enum test_result worst = is_empty ? TEST_NOT_TESTED : TEST_PASSED;
     bool is_waived = test_is_wholly_waived(verdict, topic);
     for (size_t i = 0; i < verdict->findings.count; i++) {
         const struct finding *finding = &verdict->findings.items[i];
