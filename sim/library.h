@@ -144,8 +144,8 @@ struct sim_library {
  * user pointer. Because of it, an adapter serves one thread at a time. */
 static inline struct sim_adapter *sim_adapter_current(void);
 
-/* Returns a number from 0 to 2^31 - 1 that follows from the run's seed. So does
- * rand(), in all code that is linked into the adapter's shared object. */
+/* Returns a number from 0 to 2^31 - 1 that follows from the run's seed. So do
+ * rand() and random(), also in the libraries that the adapter loads. */
 static inline uint32_t sim_adapter_random(void *node);
 
 /* Asks for one call of timeout(), in place of any that was asked for before. */

@@ -112,6 +112,7 @@ static void add_faults(struct why_event_log *log, uint64_t until_us)
     const struct sim_recorder *rec = log->rec;
     bool has_lost_response =
         false; /* Only the first lost answer gets a line. */
+    struct sim_set callers = {{0}}; /* So does each node's first failed call. */
     for (uint32_t at = 0; at < rec->n_records; at++) {
         const struct rec_record *r = sim_rec_get(rec, at);
         if (r->kind != REC_EVENT || r->time_us > until_us ||
@@ -128,6 +129,12 @@ static void add_faults(struct why_event_log *log, uint64_t until_us)
             kind == SIM_WORLD_LIVENESS_CHECK ||
             (response && has_lost_response)) {
             continue;
+        }
+        if (kind == SIM_WORLD_CALL_FAILED) {
+            if (sim_set_has(&callers, r->rare->event->node)) {
+                continue;
+            }
+            sim_set_add(&callers, r->rare->event->node);
         }
         has_lost_response = has_lost_response || response;
         add_fact(log, (struct why_fact){.kind = REC_FACT_EVENT, .record = at},

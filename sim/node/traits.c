@@ -46,11 +46,14 @@ struct sim_traits sim_traits_of(const struct sim_node_type *type)
     }
     bool is_program = sim_program_of(type) != NULL;
     struct sim_traits traits =
-        is_program ? traits_of_program(type)
-                   : (struct sim_traits){
-                         .hides_messages = type->classify == NULL,
-                         .lacks_learners =
-                             (type->assumes & SIM_ASSUMES_NO_LEARNERS) != 0};
+        is_program
+            ? traits_of_program(type)
+            : (struct sim_traits){
+                  .hides_messages = type->classify == NULL,
+                  .lacks_learners =
+                      (type->assumes & SIM_ASSUMES_NO_LEARNERS) != 0,
+                  .has_stale_hints =
+                      (type->assumes & SIM_ASSUMES_KNOWN_FIRST_MEMBERS) != 0};
 #define OF_TYPE(name, granted, ...) traits.exempt.name = (granted);
 #define AFTER_EVENT(...)
 #include "sim/node/exemptions.def"

@@ -67,8 +67,11 @@ bool rules__grants(const struct rule_step *s, enum sim_message_kind kind)
 static inline bool breaks_in_step(const struct sim_rule *rule,
                                   const struct rule_step *s)
 {
+    /* A node that stops after a failed call does nothing at all in that step.
+     */
     if (s->r->exempt.failed_call &&
-        (rule->kind == SIM_AVAILABILITY || rule->needs_save)) {
+        (s->r->exempt.ended || rule->kind == SIM_AVAILABILITY ||
+         rule->needs_save)) {
         return false;
     }
     if (rule->is_exempt != NULL && rule->is_exempt(s)) {

@@ -285,7 +285,8 @@ static bool ignores_own_majority(const struct rule_step *s)
                      s->input->message.granted &&
                      s->input->message.term == s->after->hard_state.term;
     bool gets_report = may_wait && s->r->input == SIM_INPUT_WRITTEN;
-    if (!(gets_vote || gets_report) || (may_wait && s->r->is_unreported)) {
+    if (!(gets_vote || gets_report) || (may_wait && s->r->is_unreported) ||
+        s->r->exempt.failed_call) {
         return false;
     }
     struct sim_set votes = sim_rec_votes(s->rec, s->record, NULL);

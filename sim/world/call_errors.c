@@ -71,6 +71,7 @@ void cluster__begin_calls(struct sim_cluster *cluster, uint32_t node,
     machine->calls.prng.state = seed ^ STREAM_OF_CALLS;
     if (machine->exempt.failed_call) {
         machine->exempt.failed_call = false;
+        machine->exempt.ended = false;
         observers__exempt(cluster, node);
     }
 }

@@ -286,11 +286,22 @@ uint64_t raft_change(struct raft *raft, struct change change)
                   (struct entry){raft->term, true, &change, sizeof change});
 }
 
+/* Returns the other voter with the longest log, or 0. */
+static uint32_t best_successor(const struct raft *raft)
+{
+    uint32_t best = 0;
+    for (uint32_t id = 1; id <= raft->n_servers; id++) {
+        if (id != raft->me && raft->roles.of[id] == VOTER &&
+            raft->peers[id].match_index >= raft->peers[best].match_index) {
+            best = id;
+        }
+    }
+    return best;
+}
+
 bool raft_transfer(struct raft *raft, uint32_t to)
 {
-    for (uint32_t id = 1; to == 0 && id <= raft->n_servers; id++) {
-        to = id != raft->me && raft->roles.of[id] == VOTER ? id : 0;
-    }
+    to = to != 0 ? to : best_successor(raft);
     if (raft->state != LEADER || to == 0 || is_transferring(raft)) {
         return false;
     }

@@ -65,8 +65,10 @@ struct scope scope_of(const struct sim_node_type *type)
                       (sim_traits_of(type).hides_commits ? SCOPE_STATE : 0u) |
                       (has_feature(type, SIM_FEATURE_READS) ? 0u : SCOPE_READS),
         .rules_off = sim_off_for_type(type),
-        .declarable =
-            program_is_type(type) ? program_declarable(type) : SIM_FEATURES_ALL,
+        .declarable = program_is_type(type)
+                          ? program_declarable(type)
+                          : SIM_FEATURES_ALL | SIM_FEATURE_FAILED_SAVES |
+                                SIM_FEATURE_FAILED_SENDS,
         .claims_lead = sim_traits_of(type).claims_lead,
         .claims_term = sim_traits_of(type).claims_term,
         .by_programs = sim_traits_of(type).lacks_service,

@@ -1,0 +1,163 @@
+Saves, sends and allocations that fail, through sim/library.h.
+
+  $ build() { # SCRIPT [FLAG...]: builds the library and its adapter, edited
+  >   script=$1; shift
+  >   cp ../tests/nodes/careful/* .; cat raft.c node.c >before
+  >   sed -i "$script" raft.c node.c
+  >   [ -z "$script" ] || ! cat raft.c node.c | cmp -s - before || echo unchanged
+  >   cc -shared -fPIC -I"$(raftsim --includedir)" "$@" raft.c node.c -o my.so
+  > }
+  $ play() { raftsim run "$@" --portable --rules --node ./my.so; }
+  $ outcome() { play "$@" | pick '^(FAILED|BROKEN|AS EXP)'; }
+  $ sweep() { # SCENARIO SEEDS
+  >   raftsim sweep "$1" --seeds "1..$2" -j1 --portable --rules --node ./my.so 2>&1 | pick -o '^(PASSED|FAILED)'
+  > }
+  $ verdict() { raftsim test -j1 --runs required --stop-after 1 --no-shrink --node ./my.so "$@" 2>/dev/null; }
+  $ headline() { verdict "$@" | pick -o '^(UNSAFE|STALLS|BROKEN|deviates): .*|^PASSED' | sed 's/[0-9][0-9]*/N/g'; }
+  $ failing() { # CHANCES: writes a scenario in which they hold for a second
+  >   echo '{"nodes": 3, "clients": 1, "duration": "2s", "expect": {"progress_within": "5s"},
+  >     "faults": [{"at": "0s", "fail_calls": {"nodes": "all", '"$1"'}, "for": "1s"}]}' >s.json
+  > }
+  $ stops='s/if (\(sim_adapter_save_fails(node)\)) {/& sim_adapter_stop(node, "disk");/'
+
+## A library that handles each error
+
+  $ build '' -Wall -Wextra
+  $ failing '"saves": "30%", "sends": "10%", "allocations": "10%"'
+  $ play s.json | pick -o '^AS EXPECTED'
+  AS EXPECTED
+  $ play s.json --trace - | grep -Eo 'an? [a-z]+ of node .*fails' | sed 's/[0-9]/N/g' | sort -u
+  a save of node N fails
+  a send of node N to node N fails
+  an allocation of node N fails
+  $ for each in failed-saves failed-sends little-memory; do sweep test/$each 10; done
+  PASSED
+  PASSED
+  PASSED
+
+## It passes the whole test, with the topics of its calls (all)
+
+  $ build '' -O1
+  $ verdict -v --rules | pick -o '^(failed-s[a-z]*|little-memory|members|transfers) +[a-z]+|^PASSED'
+  transfers passed
+  members passed
+  little-memory passed
+  failed-saves passed
+  failed-sends passed
+  PASSED
+
+## An ignored error is found, and the explanation has the call
+
+  $ build 's/reply.ok = \(set_vote.*\)/\1 reply.ok = true;/'
+  $ outcome test/failed-saves
+  FAILED: durable_before_acknowledged was violated (--node ./my.so)
+  [1]
+  $ raftsim explain test/failed-saves --portable --node ./my.so | pick -o 'a save of node . fails'
+  a save of node 1 fails
+
+## The test finds a defect in each kind of error path (all)
+
+  $ build 's/reply.ok = \(set_vote.*\)/\1 reply.ok = true;/'
+  $ headline
+  UNSAFE: Node N relies on what is not on its disk yet
+  [1]
+  $ build 's/!raft->host.save_entry(/0 > raft->host.save_entry(/'
+  $ headline
+  UNSAFE: Node N acknowledges entries that are not the leader's
+  [1]
+  $ build 's/ send_entries(raft, id);/ if (!send_entries(raft, id)) return;/'
+  $ headline
+  STALLS: The failure of a minority stops the majority
+  [1]
+  $ build 's/if (memory != NULL && size > 0)/if (size > 0)/'
+  $ headline
+  BROKEN: Node N uses a null pointer in copy
+  [3]
+
+## A node that stops starts again when the fault ends
+
+  $ build "$stops"
+  $ failing '"saves": "100%"'
+  $ raftsim run s.json --portable --node ./my.so | pick 'stop|restart|^AS EXP'
+  0.209 s node 2 stops after a failed call
+  0.219 s node 1 stops after a failed call
+  0.249 s node 3 stops after a failed call
+  1.000 s nodes 1, 2, 3 restart
+  AS EXPECTED (--node ./my.so)
+  $ sweep test/failed-saves 10
+  PASSED
+
+## A node may stop in any step, also with a late host (all)
+
+  $ build 's/if (sim_adapter_s[a-z]*_fails(node.*)) {/if (sim_adapter_allocation_fails(node)) sim_adapter_stop(node, "memory"); &/'
+  $ for each in swarm-hosts test/members test/transfers; do
+  >   raftsim sweep $each --seeds 1..15 -j1 --portable --set raft.failed_allocations=0.3% --node ./my.so 2>&1 | pick -o '^(PASSED|FAILED)'
+  > done
+  PASSED
+  PASSED
+  PASSED
+
+## A stop without a fault fails the run, also if a receiver is down
+
+  $ build 's/if (sim_adapter_send_fails(node, to)) {/& sim_adapter_stop(node, "100%s refused");/'
+  $ play test/leader-down | pick -A1 '^(FAILED|BROKEN)'
+  FAILED: node 1 stops by itself: 100%s refused (--node ./my.so)
+  To reproduce it: raftsim run test/leader-down --seed 1 --node ./my.so --rules --portable
+  [3]
+
+## A save fails while the disk is full, and the node may go on
+
+  $ build ''
+  $ echo '{"nodes": 3, "clients": 1, "duration": "2s", "expect": {"progress_within": "5s"},
+  >   "faults": [{"at": "0s", "disk": {"nodes": 1, "full": true}, "for": "1s"}]}' >s.json
+  $ play s.json --trace - | grep -Eo 'a save of node . fails|is down.*|^AS EXPECTED' | uniq
+  a save of node 1 fails
+  AS EXPECTED
+
+## A failure by a call is saved, replayed and shrunk (all)
+
+  $ build 's/reply.ok = \(set_vote.*\)/\1 reply.ok = true;/'
+  $ raftsim test -j1 --runs required --stop-after 1 --node ./my.so -f saved >/dev/null 2>&1
+  [1]
+  $ raftsim replay saved/*.json --node ./my.so | pick -o '^[A-Z]{5,}'
+  FAILED
+  STILL
+  [1]
+  $ grep -c fail_calls saved/shrunk/*.json
+  1
+
+## No call fails in an adapter that does not ask for it
+
+  $ build 's/SIM_FEATURE_FAILED_[A-Z]*/0/g'
+  $ play test/leader-down --trace - | grep -c ' fails'
+  0
+  [1]
+  $ failing '"saves": "30%"'
+  $ raftsim run s.json --node ./my.so | pick 'saves'
+  /faults/0: the step "fail_calls" never happened: saves cannot fail in this implementation
+  lacks failed_saves (required), pre_vote (optional), check_quorum (optional)
+  [1]
+
+## A topic does not count if no such call has failed (all)
+
+  $ build 's/sim_adapter_realloc/realloc/; s/sim_adapter_s[a-z]*_fails([^)]*)/false/' -O1
+  $ verdict -v | pick '^(failed-s[a-z]*|little-memory|PASSED|INCOMP)|that fails'
+  little-memory not tested no such call failed in its 3 runs
+  failed-saves not tested no such call failed in its 3 runs
+  failed-sends not tested no such call failed in its 3 runs
+  Not tested, because no run got there: a save that fails in test/failed-saves; a
+  send that fails in test/failed-sends; an allocation that fails in
+  PASSED: 75 runs (--node ./my.so)
+
+## A library that blocks goes down after a failed fsync, even if it is told
+
+  $ build 's/SIM_FEATURE_SNAPSHOTS/SIM_FEATURE_DISK_ERRORS/; s/^    raft_compact(/    return; &/'
+  $ sweep test/disks 8
+  PASSED
+
+## Allocations of the built-in Raft fail too, but it makes no saves
+
+  $ failing '"allocations": "30%"'
+  $ raftsim run s.json --rules --trace - | grep -Eo 'an allocation of node 1 fails|^AS EXPECTED' | uniq
+  an allocation of node 1 fails
+  AS EXPECTED

@@ -1,0 +1,131 @@
+Changes of members and transfers of leadership, through sim/library.h.
+
+  $ build() { # SCRIPT [FLAG...]: builds the library and its adapter, edited
+  >   script=$1; shift
+  >   cp ../tests/nodes/careful/* .; cat raft.c node.c >before
+  >   sed -i "$script" raft.c node.c
+  >   [ -z "$script" ] || ! cat raft.c node.c | cmp -s - before || echo unchanged
+  >   cc -shared -fPIC -I"$(raftsim --includedir)" "$@" raft.c node.c -o my.so
+  > }
+  $ play() { raftsim run "$@" --portable --rules --node ./my.so; }
+  $ outcome() { play "$@" | pick '^(FAILED|BROKEN|AS EXP)'; }
+  $ sweep() { # SCENARIO SEEDS
+  >   raftsim sweep "$1" --seeds "1..$2" -j1 --portable --rules --node ./my.so 2>&1 | pick -o '^(PASSED|FAILED)'
+  > }
+  $ verdict() { raftsim test -j1 --runs required --stop-after 1 --no-shrink --node ./my.so "$@" 2>/dev/null; }
+  $ headline() { verdict "$@" | pick -o '^(UNSAFE|STALLS|BROKEN|deviates): .*|^PASSED' | sed 's/[0-9][0-9]*/N/g'; }
+  $ assumes() { echo "s/\\.change = change,/& .type.assumes = $1,/"; }
+  $ prints='s/^    struct change one =/__builtin_printf("asked: %u from %c to %c\\n", asked->server, "-LV"[asked->old_role], "-LV"[asked->role]); &/'
+  $ requests() { RAFTSIM_PRINTS=1 play s.json 2>&1 | grep -Eo 'asked: .*|^(AS EXPECTED|FAILED)' | uniq; }
+  $ replacement() {
+  >   echo '{"nodes": 5, "members": [1, 2, 3], "clients": 1, "duration": "2s", "faults": [
+  >     {"at": "0s", "expire_timer": 1}, {"at": "500ms", "members": [1, 4, 5], "joint": false}]}' >s.json
+  > }
+
+## Each request is about one server, in the steps that the library needs
+
+  $ replacement
+  $ build "$prints"; requests
+  asked: 4 from - to L
+  asked: 5 from - to L
+  asked: 4 from L to V
+  asked: 5 from L to V
+  asked: 2 from V to -
+  asked: 3 from V to -
+  asked: 4 from V to L
+  asked: 4 from L to -
+  asked: 4 from - to L
+  asked: 4 from L to V
+  AS EXPECTED
+  $ build "$prints; $(assumes SIM_ASSUMES_NO_LEARNERS)"; requests
+  asked: 4 from - to V
+  asked: 5 from - to V
+  asked: 2 from V to -
+  asked: 3 from V to -
+  asked: 4 from V to -
+  asked: 4 from - to V
+  AS EXPECTED
+  $ build "$prints; $(assumes SIM_ASSUMES_LEARNER_STAGE)"; requests
+  asked: 4 from - to L
+  asked: 5 from - to L
+  asked: 4 from L to V
+  asked: 5 from L to V
+  asked: 2 from V to L
+  asked: 3 from V to L
+  asked: 2 from L to -
+  asked: 3 from L to -
+  asked: 4 from V to L
+  asked: 4 from L to -
+  asked: 4 from - to L
+  asked: 4 from L to V
+  AS EXPECTED
+
+## Members survive crashes, truncations and snapshots
+
+  $ build ''
+  $ for each in churn-members members lost-change transfers; do sweep test/$each 5; done
+  PASSED
+  PASSED
+  PASSED
+  PASSED
+
+## A library passes without learners, and with learners between all roles (all)
+
+  $ build "$(assumes SIM_ASSUMES_NO_LEARNERS)" -O1; headline --rules
+  PASSED
+  $ build "$(assumes SIM_ASSUMES_LEARNER_STAGE)" -O1; headline --rules
+  PASSED
+
+## Defects of members and transfers are found (all)
+
+  $ build 's/entry.is_change || index <= raft->change_index/entry.is_change/'; headline
+  UNSAFE: Node N has other members than its log
+  [1]
+  $ build 's/if (raft->change_index > raft->commit_index ||/if (/'; headline
+  UNSAFE: Node N changes members while a change is open
+  [1]
+  $ build 's/find_roles(raft, index, &own.roles);/own.roles = raft->roles;/'; headline
+  UNSAFE: Node N has a snapshot that differs from the log
+  [1]
+  $ build 's/campaign(raft, true);//'; headline
+  STALLS: Leadership cannot be transferred
+  [1]
+
+## Mistakes of the adapter get an error that names them
+
+  $ replacement
+  $ build 's/entry->term, change->server,/entry->term, change->server + 9,/'
+  $ play s.json | pick 'saved member'
+  node 1: it saved member 13, but the nodes are 1 to 5
+  [3]
+  $ build '/^#include "sim/a #define sim_adapter_save_snapshot_with_members(n, s, k, m) sim_adapter_save_snapshot(n, s, k)'
+  $ play test/busy-snapshots | pick 'with_members'
+  sim_adapter_save_snapshot_with_members()
+  [3]
+
+## A change of voters may follow an uncommitted change of learners
+
+Node 1 adds a learner and removes the other voter, which is cut off. It may then commit both alone.
+
+  $ echo '{"nodes": 3, "members": [1, 2], "duration": "1s", "faults": [{"at": "0s", "expire_timer": 1},
+  >   {"at": "500ms", "isolate": 2}, {"at": "510ms", "add": 3, "as": "learner"}, {"at": "520ms", "remove": 2}]}' >s.json
+  $ build 's/if (raft->change_index > raft->commit_index ||/if (/'
+  $ outcome s.json
+  AS EXPECTED (--node ./my.so)
+  $ sed -i 's/"as": "learner"/"as": "voter"/; s/"duration"/"raft": {"catch_up": false}, &/' s.json
+  $ outcome s.json
+  FAILED: one_change_at_a_time was violated (--node ./my.so)
+  [1]
+
+## With joint consensus, a request has all members, and an entry its old voters
+
+The adapter saves this entry behind the back of the library, so the run fails afterwards.
+
+  $ replacement; sed -i 's/, "joint": false//' s.json
+  $ build "$(assumes SIM_ASSUMES_NO_LEARNERS)"'; s/SIM_FEATURE_SNAPSHOTS/SIM_FEATURE_JOINT/; /\.members = members/d
+  >   s/^    struct change one =/if (asked->joint \&\& asked->server == SIM_NONE) { struct raft *r = node->raft; \
+  >     struct sim_configuration both = *asked->members; both.old_voters = sim_adapter_members(node, 0).voters; \
+  >     sim_adapter_save_members(node, r->last_index + 1, r->term, \&both, NULL, 0); return r->last_index + 1; } &/'
+  $ play s.json --trace - | grep -o 'voters 1, 4, 5; old voters [0-9, ]*[0-9]' | uniq
+  voters 1, 4, 5; old voters 1, 2, 3
+  [1]
