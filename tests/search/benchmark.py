@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Measures how soon `raftsim test` finds known defects, and compares builds of raftsim.
-README.md describes the corpus and the method.
+With --lines, it counts how often the marked line leads to the defect. README.md describes
+the corpus and the method.
 
 Exits with 1 if a control is accused, a test gives no verdict, or --require is not met."""
 
@@ -18,10 +19,15 @@ from dataclasses import asdict
 from pathlib import Path
 
 import corpus
+import lines
 from corpus import Case, Nodes
 from measure import Budget, Result, measure
 
 Trial = tuple[str, int]  # the name of a case, and a start
+
+
+def saved_run(folder: Path, label: str, trial: Trial) -> Path:
+    return folder / f"{label}.failures" / f"{trial[0]}-{trial[1]}.json"
 
 
 class Build:
@@ -96,7 +102,8 @@ def measure_all(cases: list[Case], builds: list[Build], nodes: Nodes, budget: Bu
         if build.raftsim and not build.has(trial, budget):
             node = nodes.build(case, build.label, build.raftsim)
             try:
-                result = measure(build.raftsim, case.name, node, start, budget)
+                result = measure(build.raftsim, case.name, node, start, budget,
+                                 saved_run(build.file.parent, build.label, trial))
                 result.changed = case.changed_functions()
                 build.add(result)
                 if not result.answers(budget):
@@ -172,6 +179,50 @@ def report(cases: list[Case], builds: list[Build], budget: Budget,
     return 100 * found >= options.require * len(defects) and passed == len(controls)
 
 
+def mark_in(run: Path, case: Case, build: Build, nodes: Nodes) -> lines.Mark:
+    """Returns the line that the build marks in a saved run, and stores its diagnosis."""
+    stored = run.parent / f"explained-by-{build.label}" / run.name
+    if not stored.exists():
+        if not build.raftsim:
+            raise RuntimeError("no explanation is stored")
+        node = nodes.build(case, build.label, build.raftsim)
+        stored.parent.mkdir(exist_ok=True)
+        stored.write_text(json.dumps(lines.explain(build.raftsim, run, node)))
+    return lines.mark_of(json.loads(stored.read_text()), case.changed_functions())
+
+
+def count_lines(cases: list[Case], builds: list[Build], nodes: Nodes, folder: Path,
+                options: argparse.Namespace) -> bool:
+    """Has each build explain the same runs. Returns whether all of them could."""
+    is_whole = True
+    rows: list[tuple[str, dict[str, lines.Mark]]] = []
+    for case, start in itertools.product(cases, range(1, options.starts + 1)):
+        run = saved_run(folder, options.lines, (case.name, start))
+        if case.part == "control" or not run.exists():
+            continue
+        try:
+            marks = {build.label: mark_in(run, case, build, nodes) for build in builds}
+        except RuntimeError as error:
+            print(f"{case.name} is left out: {error}", file=sys.stderr)
+            is_whole = False
+            continue
+        rows.append((case.part, marks))
+        if case.part != "held-out" or options.reveal:
+            for label, mark in marks.items():
+                print(f"{case.name:36} {label:8} {mark.stated_class:7}",
+                      " < ".join(mark.functions), flush=True)
+    if not rows:
+        sys.exit(f"no run of '{options.lines}' was explained; search with --folder first")
+
+    for title, parts in [("Tuning", {"tuning"}), ("Held out", {"held-out"}),
+                         ("Both parts", {"tuning", "held-out"})]:
+        if parts <= {part for part, _ in rows}:
+            lines.print_totals(title, {
+                build.label: [marks[build.label] for part, marks in rows if part in parts]
+                for build in builds})
+    return is_whole
+
+
 def parse_options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__)
     add = parser.add_argument
@@ -188,6 +239,8 @@ def parse_options() -> argparse.Namespace:
     add("--runs", type=int, default=1_000_000, help="limit the runs of a test")
     add("--require", type=int, metavar="PERCENT",
         help="fail unless the last build finds so many defects, and passes all controls")
+    add("--lines", metavar="LABEL",
+        help="do not search, but count the marked lines in the runs that LABEL has found")
     add("--reveal", action="store_true", help="print the rows of held-out defects too")
     add("--list", action="store_true",
         help="only list the Rafts; with a command, also build them and print each --node")
@@ -212,6 +265,8 @@ def main(options: argparse.Namespace, folder: Path) -> int:
                      for build in builds if build.raftsim]
             print(case.name, case.part, case.kind, *built, sep="\t", flush=True)
         return 0
+    if options.lines:
+        return 0 if count_lines(cases, builds, nodes, folder, options) else 1
     budget = Budget(options.seconds, options.runs)
     is_whole = measure_all(cases, builds, nodes, budget, options)
     return 0 if report(cases, builds, budget, options) and is_whole else 1

@@ -32,6 +32,20 @@ The benchmark of the search, and its corpus.
   'new' has results of another build; choose a new label
   [1]
 
+## The marked lines are counted in the saved runs, and a symptom is never right (all)
+
+  $ [ "$(uname -m)" = x86_64 ] && [ -z "$(left_out symbols)" ] || exit 80
+  $ some=c-applies-again,c-asserts,c-truncates,c-vote-not-loaded
+  $ benchmark $new --only $some --seconds inf --runs 500 >/dev/null
+  $ benchmark $new --lines new | tee first | tail -n 3 | squeeze
+  Tuning inside called symptom absent wrong
+  new 1 1 1 1 0
+  new, strictly 1 1 0 1 1
+  $ benchmark new --lines new | cmp - first
+  $ benchmark new --lines other
+  no run of 'other' was explained; search with --folder first
+  [1]
+
 ## A test ends at the limit of processor time (all)
 
   $ benchmark $new --only c --seconds 0.5 | pick -o 'no failure|accuses 0'

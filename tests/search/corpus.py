@@ -12,16 +12,11 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
-from functools import cached_property
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 TOP = HERE.parents[1]
-
-sys.path.append(str(TOP / "tools/command/subcommands/hunt"))
-from build import Builder, patched_files  # noqa: E402
 
 # Each kind of Raft, and the folder of its sources. They are measured in this order.
 KINDS = {
@@ -136,8 +131,6 @@ class Nodes:
 
     def build(self, case: Case, label: str, raftsim: Path) -> str:
         """Returns the value of --node for the build of raftsim that has this label."""
-        if case.kind == "mutant":
-            return self.build_mutant(case)
         # These kinds have a part of raftsim compiled in.
         owner = f"for-{label}" if case.kind in ("c", "lab", "go") else "common"
         copy = self.folder / owner / (case.name if case.patch else case.kind)
@@ -147,6 +140,8 @@ class Nodes:
                 case.copy_sources(Path(scratch, "copy"))
                 Path(scratch, "copy").rename(copy)
         node = copy / case.node
+        if case.kind == "mutant":
+            return self.build_mutant(copy)
         if case.kind == "c":
             return build_c(node, raftsim)
         if case.kind == "native":
@@ -155,24 +150,41 @@ class Nodes:
             return build_python(node, case.switch)
         return build_go(node, case.switch, raftsim)
 
-    @cached_property
-    def builder(self) -> Builder:
+    def build_mutant(self, copy: Path) -> str:
+        """Links a copy of raft/ with its adapter. Mutants share what they leave alone."""
+        node = copy / "raft.so"
+        if node.exists():
+            return str(node)
         if not self.archive.exists():
             sys.exit(f"{self.archive} is missing; build raftsim, or give --archive")
-        with ThreadPoolExecutor(1) as pool:
-            return Builder(self.folder / "mutants", self.archive, pool)
-
-    def build_mutant(self, case: Case) -> str:
-        node = self.folder / "mutants" / f"{case.name}.so"
-        if not node.exists():
-            files = patched_files(case.patch) if case.patch else {}
-            if not self.builder.build(case.name, files):
-                sys.exit(f"{case.name} does not compile")
+        changed = [file.name for file in copy.glob("raft/*.[ch]")
+                   if file.read_bytes() != (TOP / "raft" / file.name).read_bytes()]
+        changes_header = any(name.endswith(".h") for name in changed)
+        objects = []
+        for source in sorted([*TOP.glob("raft/*.c"), *TOP.glob("sim/builtin/*.c")]):
+            if source.name in changed:
+                objects.append(build_object(copy / "raft" / source.name, copy))
+            else:
+                folder = copy if changes_header else self.folder / "objects"
+                objects.append(build_object(source, folder))
+        call(*compiler("CC", "cc"), "-shared", "-fno-lto", "-Wl,-Bsymbolic", *objects,
+             self.archive, "-o", node)
         return str(node)
 
 
 def compiler(variable: str, default: str) -> list[str]:
     return [*shlex.split(os.environ.get(variable) or default), "-g", "-w"]
+
+
+def build_object(source: Path, folder: Path) -> Path:
+    """Compiles a file of raft/ or of its adapter. The headers in `folder` come first."""
+    built = folder / f"{source.stem}.o"
+    if not built.exists():
+        folder.mkdir(exist_ok=True)
+        call(*compiler("CC", "cc"), "-std=c11", "-O1", "-fPIC", f"-I{folder}", f"-I{TOP}",
+             "-fno-semantic-interposition", "-Dsim_raft_node_type=raftsim_node_type",
+             "-c", source, "-o", built)
+    return built
 
 
 def build_c(folder: Path, raftsim: Path) -> str:

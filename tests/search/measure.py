@@ -5,6 +5,7 @@ import ctypes
 import json
 import os
 import resource
+import shutil
 import signal
 import subprocess
 import tempfile
@@ -84,8 +85,9 @@ def run_timed(command: list[str], folder: Path, limit_s: float) -> float:
     return max(took_s, children_cpu_s() - before_s)
 
 
-def measure(raftsim: Path, name: str, node: str, start: int, budget: Budget) -> Result:
-    """Tests a node. Raises RuntimeError if the test gives no verdict."""
+def measure(raftsim: Path, name: str, node: str, start: int, budget: Budget,
+            saved: Path) -> Result:
+    """Tests a node, and saves a failed run. Raises RuntimeError without a verdict."""
     command = [str(raftsim), "test", "--node", node, "--jobs", "1", "--stop-after", "1",
                "--no-shrink", "--quiet", "--json", "report", "--runs", str(budget.runs)]
     if start > 1:
@@ -98,8 +100,11 @@ def measure(raftsim: Path, name: str, node: str, start: int, budget: Budget) -> 
             if seconds < budget.seconds:
                 raise RuntimeError(Path(folder, "output").read_text()) from None
             return Result(name, start, 0, round(seconds, 2), "undecided")
+        failure = next((each for each in report["findings"] if each["fails"]), None)
+        if failure and failure.get("saved"):
+            saved.parent.mkdir(exist_ok=True)
+            shutil.copy(Path(folder, failure["saved"]), saved)
     result = Result(name, start, report["runs"], round(seconds, 2), report["verdict"])
-    failure = next((each for each in report["findings"] if each["fails"]), None)
     if failure:
         result.check = failure["check"]
         result.topic = next(iter(failure["topics"]), "")
