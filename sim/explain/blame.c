@@ -72,6 +72,7 @@ static void blame_violation(const struct sim_recorder *rec,
                             line->record, blame);
         }
     }
+    blame__add_earlier(rec, line, blame);
     if (rule->counts_majority &&
         sim_rec_get(rec, line->record)->view.role == SIM_LEADER) {
         blame__add_reply(rec, line->record, rule->fact_kind, blame);

@@ -33,6 +33,15 @@ struct sim_state_change {
 
 #define SIM_BLAME_MAX_CHANGES 4u
 
+/* An earlier change of the blamed node, from which its breach follows. */
+struct sim_mistake {
+    struct sim_state_change change;
+    uint64_t step;      /* In which the change became visible; 0 without one. */
+    uint64_t from_step; /* The first step in which it may have been made. */
+    const char *fault;  /* Follows the change's text: "but does not save it". */
+    const char *harm;   /* A sentence for the statement of the breach. */
+};
+
 /* The main cause of a stall. */
 struct sim_stall_summary {
     char text[320]; /* A sentence, or empty. */
@@ -84,6 +93,11 @@ struct sim_blame {
     uint32_t reply_node; /* Its sender; SIM_NONE without such a message. */
     uint32_t reply_to;   /* Its receiver. */
     uint64_t reply_step; /* The step that made it. */
+
+    struct sim_mistake mistake;
+    /* The last step in which a leader that commits without a majority received
+     * an older term's acknowledgement in place of a missing one, or 0. */
+    uint64_t old_reply_step;
 
     /* The term and vote that the node forgot, by voting again or by a restart;
      * else all zero. A kit may not show that the node has cleared the vote, so

@@ -2,6 +2,7 @@
  * reply that goes with them. */
 #include <string.h>
 
+#include "sim/configuration.h"
 #include "sim/explain/blame_internal.h"
 #include "sim/model/log_tree.h"
 

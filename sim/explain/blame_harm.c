@@ -1,4 +1,5 @@
 /* Blames a step by the values of the failed check, where no rule does. */
+#include "sim/configuration.h"
 #include "sim/explain/blame_internal.h"
 
 static void blame_change(const struct sim_recorder *rec, uint32_t record,

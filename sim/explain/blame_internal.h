@@ -61,6 +61,14 @@ void blame__add_reply(const struct sim_recorder *rec, uint32_t record,
 struct sim_blame blame__of_step(const struct sim_recorder *rec,
                                 uint32_t record);
 
+/* --- blame_earlier.c ------------------------------------------------------ */
+
+/* Adds the earlier mistake or the misleading input behind a breach of
+ * `blame->rule`, if the records show one. */
+void blame__add_earlier(const struct sim_recorder *rec,
+                        const struct sim_why_line *breach,
+                        struct sim_blame *blame);
+
 /* --- blame_restart.c ------------------------------------------------------ */
 
 /* Adds the first change that the start has lost, if there is one. */

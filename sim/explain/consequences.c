@@ -8,27 +8,25 @@
 
 #define BIT(property) (1u << (property))
 
-#define PROMISES BIT(SIM_DURABLE_BEFORE_ACKNOWLEDGED)
-#define SERVICE                                                                \
-    (BIT(SIM_PROGRESS) | BIT(SIM_SETTINGS_OBEYED) | BIT(SIM_CLIENT_PROGRAMS))
-#define READS                                                                  \
-    (BIT(SIM_LINEARIZABILITY) | BIT(SIM_SETTINGS_OBEYED) |                     \
-     BIT(SIM_CLIENT_PROGRAMS))
-#define ELECTIONS                                                              \
-    (BIT(SIM_ELECTION_SAFETY) | BIT(SIM_ONE_VOTE_PER_TERM) | PROMISES | SERVICE)
+/* Sets of properties. Members are in the log, so a wrong commit or a wrong log
+ * can also spoil an election. */
+enum {
+    PROMISES = BIT(SIM_DURABLE_BEFORE_ACKNOWLEDGED),
+    BEHAVIOUR = BIT(SIM_SETTINGS_OBEYED) | BIT(SIM_CLIENT_PROGRAMS),
+    SERVICE = BIT(SIM_PROGRESS) | BEHAVIOUR,
+    READS = BIT(SIM_LINEARIZABILITY) | BEHAVIOUR,
+    ELECTIONS = BIT(SIM_ELECTION_SAFETY) | BIT(SIM_ONE_VOTE_PER_TERM) |
+                PROMISES | SERVICE,
+    STATE = BIT(SIM_STATE_MACHINE_SAFETY) | BIT(SIM_SNAPSHOT_OF_COMMITTED) |
+            BIT(SIM_SNAPSHOT_EQUALS_REPLAY) | BIT(SIM_EXACTLY_ONCE) | READS |
+            SERVICE,
+    COMMITS = BIT(SIM_LEADER_COMPLETENESS) | BIT(SIM_COMMITTED_ON_QUORUM) |
+              BIT(SIM_MONOTONIC_COMMIT) | BIT(SIM_ONE_CHANGE_AT_A_TIME) |
+              BIT(SIM_CONFIGURATION_MATCHES_LOG) | BIT(SIM_ELECTION_SAFETY) |
+              PROMISES | STATE,
+    LOGS = BIT(SIM_LOG_MATCHING) | BIT(SIM_LEADER_APPEND_ONLY) | COMMITS,
+};
 
-/* Each of these includes the one before, which is computed from it. Members are
- * in the log, so a wrong commit or log can also spoil an election. */
-#define STATE                                                                  \
-    (BIT(SIM_STATE_MACHINE_SAFETY) | BIT(SIM_SNAPSHOT_OF_COMMITTED) |          \
-     BIT(SIM_SNAPSHOT_EQUALS_REPLAY) | BIT(SIM_EXACTLY_ONCE) | READS |         \
-     SERVICE)
-#define COMMITS                                                                \
-    (BIT(SIM_LEADER_COMPLETENESS) | BIT(SIM_COMMITTED_ON_QUORUM) |             \
-     BIT(SIM_MONOTONIC_COMMIT) | BIT(SIM_ONE_CHANGE_AT_A_TIME) |               \
-     BIT(SIM_CONFIGURATION_MATCHES_LOG) | BIT(SIM_ELECTION_SAFETY) |           \
-     PROMISES | STATE)
-#define LOGS (BIT(SIM_LOG_MATCHING) | BIT(SIM_LEADER_APPEND_ONLY) | COMMITS)
 #define ANYTHING UINT32_MAX
 
 /* A rule about availability needs a row only if it leads to more than SERVICE.

@@ -518,6 +518,26 @@ struct sim_set sim_rec_acknowledged(const struct sim_recorder *rec,
     return set;
 }
 
+uint32_t sim_rec_find_old_acknowledgement(const struct sim_recorder *rec,
+                                          uint32_t record, uint32_t node)
+{
+    const struct sim_view *view = &sim_rec_get(rec, record)->view;
+    SIM_REC_FOR_EACH_BACK (at, rec, record) {
+        const struct sim_view before = sim_rec_view_before(rec, at);
+        const struct rec_message *sent = sim_rec_input(rec, at);
+        if (!sim_rec_has_role(&before, SIM_LEADER, view->hard_state.term)) {
+            break;
+        }
+        if (sent != NULL && sent->from == node &&
+            sim_rec_is_acknowledgement(&sent->message) &&
+            sent->message.term < view->hard_state.term &&
+            sent->message.match_index >= view->commit_index) {
+            return at;
+        }
+    }
+    return REC_NONE;
+}
+
 uint32_t sim_rec_last_majority(const struct sim_recorder *rec, uint32_t record,
                                struct sim_set *heard)
 {

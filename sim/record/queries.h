@@ -213,6 +213,12 @@ uint32_t sim_rec_find_repeated_vote(const struct sim_recorder *rec,
 struct sim_set sim_rec_acknowledged(const struct sim_recorder *rec,
                                     uint32_t record, uint64_t index);
 
+/* Returns the last step in which the leader of `record`, while it led its term,
+ * received an older term's acknowledgement of its commit index from `node`; or
+ * REC_NONE. */
+uint32_t sim_rec_find_old_acknowledgement(const struct sim_recorder *rec,
+                                          uint32_t record, uint32_t node);
+
 /* Returns the last step since which the leader of `record` has heard from a
  * majority, or else its election. `heard` gets the nodes that it has heard from
  * after that step, itself included. */

@@ -140,6 +140,25 @@ static bool is_quorum(const struct sim_recorder *rec, uint32_t record,
     return is_over && after != NULL && sim_configuration_is_quorum(after, set);
 }
 
+static void report_old_acknowledgements(const struct rule_step *s,
+                                        const struct sim_set *acknowledged)
+{
+    struct sim_set old = {{0}};
+    for (uint32_t node = 1; node <= s->rec->n; node++) {
+        if (!sim_set_has(acknowledged, node) &&
+            sim_rec_find_old_acknowledgement(s->rec, s->record, node) !=
+                REC_NONE) {
+            sim_set_add(&old, node);
+        }
+    }
+    if (!sim_set_is_empty(&old)) {
+        sim_show_nodes(s->evidence, "acknowledged in an older term", &old);
+        sim_text_put(s->how, "; ");
+        sim_rec_add_set(s->how, &old);
+        sim_text_put(s->how, " answered for an older term");
+    }
+}
+
 static bool commits_by_minority(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
@@ -167,6 +186,7 @@ static bool commits_by_minority(const struct rule_step *s)
     }
     sim_text_put(s->how, ", which is not a majority of ");
     sim_rec_add_voters(s->how, members);
+    report_old_acknowledgements(s, &set);
     return true;
 }
 

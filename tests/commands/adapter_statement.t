@@ -144,6 +144,54 @@ No rule covers the next two failures, but the violated check names an act of one
   in apply_committed
   [1]
 
+## A line that only shows the harm says so, also in the JSON (all)
+
+  $ symptom() { raftsim explain test/churn --portable --node ./my.so --json | pick -o 'where the harm shows|"symptom":[a-z]*'; }
+  $ example 's/raft->voted_for = 0;/& raft->last_applied = 0;/' && build -g my_*.c && symptom
+  where the harm shows
+  "symptom":true
+  $ example '/voted_for == 0 || /d' && build -g my_*.c && symptom
+  "symptom":false
+
+## A breach that cannot lead to the violation is not blamed (all)
+
+  $ example 's/^            store_entry(raft, index, header.term.*/& raft->voted_for = 0;/
+  >   s/index = request->log_index + i;/& if (!request->log_index \&\& raft->commit_index) index = raft->last_index + 1;/'
+  $ build -g my_*.c && raftsim explain test/churn --seed 3 --portable --node ./my.so | unwrap |
+  >   pick -o 'forgets that it voted|Log Matching|clears its vote|appends to its log'
+  forgets that it voted
+  Log Matching
+  appends to its log
+
+## A commit without a majority shows the old acknowledgement, and the check that let it in (all)
+
+  $ example 's/role != LEADER || reply->term != raft->term/role != LEADER/' && build -g my_*.c
+  $ raftsim explain test/leads-again --portable --node ./my.so | unwrap |
+  >   pick -o 'acknowledges entries|receives AppendEntries reply|answered for an older term|checks the term|if .raft->role != LEADER.' | uniq
+  acknowledges entries
+  receives AppendEntries reply
+  answered for an older term
+  checks the term
+  if (raft->role != LEADER)
+
+## A term that is never saved is traced to where it was adopted, and keeps its identity (all)
+
+  $ example '/^static void become_follower/,/^}/{/save_vote/d}' && build -g my_*.c
+  $ scenario '"nodes": 3, "network": {"messages": [{"to": 3, "kind": "vote_request", "lost": true}]},
+  >   "faults": [{"at": "0s", "expire_timer": 1}]' >s.json
+  $ guilty s.json
+  sets its term to 1, but does not save it:
+  my_raft.c, in become_follower
+  line: raft->term = term;
+  called from my_raft.c, in raft_receive
+  my_raft.c, in send_to
+  line: raft->config.send(raft->config.user, to, &message);
+  called from my_raft.c, in on_append
+  called from my_raft.c, in raft_receive
+  $ raftsim sweep s.json --seeds 1..1 --node ./my.so --baseline known.json --update-baseline &>/dev/null
+  $ pick -o 'send_to|become_follower' <known.json | sort -u
+  send_to
+
 ## Correct code gets no line for what a start or another node has left out (all)
 
   $ example '/.voted_for = voted_for,/d'

@@ -126,6 +126,14 @@ A vote that is cleared for a new term is none of these, nor is one that only a l
       In step N, node N votes for N, which its restart then loses:
         >     self.vote = request["from"]
 
+## A lost vote is only a symptom if the node went on to save it (all)
+
+  $ warning() { found test/second-vote --portable | unwrap | pick -o 'then loses:|This may only[^:]*'; }
+  $ raft ''; DEFECT=forgotten_vote warning
+  This may only be where the harm shows, because the node went on to save it
+  $ raft '/self.vote = request/{n;d}'; warning
+  then loses:
+
 ## A lost change is followed to the disk, and back if the crash lost no write (all)
 
   $ places() { found "$@" | grep -E '^    [A-Z]|^ +>' | sed -E 's/[0-9]+/N/g; s/^ +>/at/' | squeeze | tail -n +3; }

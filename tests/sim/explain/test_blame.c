@@ -17,6 +17,7 @@
 #include "sim/model/log_tree.h"
 #include "sim/model/memberships.h"
 #include "sim/record/recorder.h"
+#include "sim/rules/rules.h"
 
 #define MAX_EVENTS 10u
 
@@ -158,6 +159,9 @@ static void describe(const struct sim_blame *blame, struct sim_text *text)
     if (blame->voted.vote != SIM_NONE) {
         sim_text_add(text, ", voted in %" PRIu64, blame->voted_step);
     }
+    if (blame->mistake.step > 0) {
+        sim_text_add(text, ", mistake in %" PRIu64, blame->mistake.step);
+    }
     if (blame->reply_node != SIM_NONE) {
         sim_text_add(text, ", reply of %" PRIu32, blame->reply_node);
     }
@@ -262,6 +266,10 @@ Test(blame, a_second_vote)
          {"2 f 1 1 - 0", "2 f 1 3 - 0"},
          SIM_CHECK_SECOND_VOTE_IN_TERM,
          "one_vote, node 2: vote 3 in 0..2, voted in 1"},
+        {"a candidate gives its vote away, and still wins",
+         {"2 c 1 2 - 0", "2 c 1 3 - 0", "2 l 1 2 - 0"},
+         SIM_CHECK_SECOND_VOTE_IN_TERM,
+         "one_vote, node 2: vote 2 in 0..3, voted in 2, mistake in 2"},
         {"the first vote is too long ago",
          {"2 f 1 1 - 0 *600", "2 f 1 3 - 0"},
          SIM_CHECK_SECOND_VOTE_IN_TERM,

@@ -65,8 +65,57 @@ static struct diagnosis trace_blame(const struct sim_scenario *scenario,
     diagnosis__add_notes(&diagnosis, options->simulation.node_type,
                          &outcome->result);
     diagnosis__find_in_adapter(&diagnosis, scenario, options, outcome);
+    diagnosis__qualify_statement(&diagnosis, &outcome->blame);
     diagnosis__warn_of_edits(&diagnosis, options->node);
     return diagnosis;
+}
+
+/* Makes `to` the owner of all that `from` has. */
+static void move_memory(struct diagnosis_memory *to,
+                        struct diagnosis_memory *from)
+{
+    for (size_t i = 0; i < from->count; i++) {
+        SIM_PUSH(to->blocks, to->count, to->capacity, from->blocks[i]);
+    }
+    from->count = 0;
+}
+
+/* Puts the statement of the earlier mistake in place of the one that was found,
+ * which becomes its `harm`. */
+static void trace_mistake(struct diagnosis *diagnosis,
+                          const struct sim_scenario *scenario,
+                          const struct runner_options *options,
+                          const struct runner_outcome *outcome)
+{
+    const struct sim_mistake *mistake = &outcome->blame.mistake;
+    struct diagnosis_statement *statement = &diagnosis->statement;
+    if (mistake->step == 0 ||
+        diagnosis_guilty_location(diagnosis) != &statement->location ||
+        statement->kind == SIM_STATE_CHANGE_RAISE) {
+        return;
+    }
+
+    struct runner_outcome earlier = *outcome;
+    earlier.blame = (struct sim_blame){.led_there = true,
+                                       .node = outcome->blame.node,
+                                       .step = mistake->step,
+                                       .changes = {mistake->change},
+                                       .n_changes = 1,
+                                       .change_step = mistake->step,
+                                       .from_step = mistake->from_step,
+                                       .until_step = mistake->step};
+    struct diagnosis found = trace_blame(scenario, options, &earlier);
+    if (found.statement.location.n_frames > 0) {
+        char *text =
+            sim_format("%s, %s", found.statement.location.text, mistake->fault);
+        found.statement.location.text = diagnosis__copy(&found.memory, text);
+        found.statement.harm = statement->location;
+        found.statement.harm.text = mistake->harm;
+        *statement = found.statement;
+        move_memory(&diagnosis->memory, &found.memory);
+        free(text);
+    }
+    diagnosis_clear(&found);
 }
 
 /* Returns a stall's blame with the last answer as its suspect. */
@@ -118,7 +167,9 @@ struct diagnosis diagnosis_make(const struct sim_scenario *scenario,
 {
     const struct sim_blame *blame = &outcome->blame;
     if (blame->led_there || blame->summary.answering_node == SIM_NONE) {
-        return trace_blame(scenario, options, outcome);
+        struct diagnosis diagnosis = trace_blame(scenario, options, outcome);
+        trace_mistake(&diagnosis, scenario, options, outcome);
+        return diagnosis;
     }
 
     struct runner_outcome answered = *outcome;
@@ -169,6 +220,14 @@ diagnosis_guilty_location(const struct diagnosis *diagnosis)
     return diagnosis->statement.kind != SIM_STATE_CHANGE_RESPONSE
                ? diagnosis_first_location(diagnosis)
                : NULL;
+}
+
+const struct diagnosis_location *
+diagnosis_lasting_location(const struct diagnosis *diagnosis)
+{
+    return diagnosis->led_there && diagnosis->statement.harm.n_frames > 0
+               ? &diagnosis->statement.harm
+               : diagnosis_guilty_location(diagnosis);
 }
 
 bool diagnosis_is_same_line(const struct diagnosis_location *a,

@@ -36,7 +36,11 @@ struct diagnosis_statement {
      * has passed that address before. */
     uintptr_t address;
     size_t passes;
-    bool was_lost; /* Its change was right, but a restart lost it. */
+    bool was_lost;   /* Its change was right, but a restart lost it. */
+    bool is_symptom; /* Read it with diagnosis_is_symptom(). */
+    /* If it is an earlier mistake: the statement that was traced from the
+     * guilty step. */
+    struct diagnosis_location harm;
     /* The `return` of the last boolean call in this statement's function. */
     struct diagnosis_location decision;
     /* If it applies an entry: where the node applied the one before. If it
@@ -151,6 +155,14 @@ diagnosis_first_location(const struct diagnosis *diagnosis);
  * response to a client, because any defect may show there. */
 const struct diagnosis_location *
 diagnosis_guilty_location(const struct diagnosis *diagnosis);
+
+/* Returns the location by which baselines and saved failures recognise a cause:
+ * the statement's `harm`, or else diagnosis_guilty_location(). */
+const struct diagnosis_location *
+diagnosis_lasting_location(const struct diagnosis *diagnosis);
+
+/* Returns whether the statement may only be where the harm shows. */
+bool diagnosis_is_symptom(const struct diagnosis_statement *statement);
 
 /* Returns whether both have a `frames[depth]`, on the same line. */
 bool diagnosis_is_same_line(const struct diagnosis_location *a,

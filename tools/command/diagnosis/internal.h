@@ -90,6 +90,10 @@ void diagnosis__find_in_adapter(struct diagnosis *diagnosis,
                                 const struct runner_options *options,
                                 const struct runner_outcome *outcome);
 
+/* Says in the statement's text if the evidence points away from it. */
+void diagnosis__qualify_statement(struct diagnosis *diagnosis,
+                                  const struct sim_blame *blame);
+
 /* Returns the location of a predicate's return, with the lines above it. */
 struct diagnosis_location
 diagnosis__locate_decision(struct diagnosis *diagnosis,

@@ -76,7 +76,9 @@ static void put_statement(struct sim_json_writer *json,
     sim_json_put_text(json, "text", statement->location.text);
     sim_json_put_number(json, "step", statement->step);
     sim_json_put_bool(json, "lost", statement->was_lost);
+    sim_json_put_bool(json, "symptom", diagnosis_is_symptom(statement));
     put_frames(json, &statement->location);
+    put_location(json, "harm", &statement->harm, NULL);
     put_decision(json, &statement->decision);
     put_location(json, "held", &statement->preemption, NULL);
     put_location(json, "earlier", &statement->earlier, NULL);
@@ -245,6 +247,8 @@ read_statement(struct diagnosis_memory *memory, const cJSON *object)
         .kind = sim_state_change_named(json_text_or_empty(object, "what")),
         .step = number_or_zero(object, "step"),
         .was_lost = cJSON_IsTrue(json_member(object, "lost")),
+        .is_symptom = cJSON_IsTrue(json_member(object, "symptom")),
+        .harm = read_location(memory, json_member(object, "harm")),
         .decision = read_location(memory, json_member(object, "decision")),
         .earlier = read_location(memory, json_member(object, "earlier")),
         .preemption = read_location(memory, json_member(object, "held")),

@@ -9,6 +9,7 @@ command_sources += files(
   'renames.c',
   'source.c',
   'statement.c',
+  'symptom.c',
   'text.c',
   'threads.c',
   'tracing.c',

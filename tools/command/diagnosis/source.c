@@ -94,6 +94,7 @@ static void keep_lines(struct diagnosis_memory *memory,
         size_t spaces = strspn(lines[i], " ");
         indent = spaces < indent && !is_blank(lines[i]) ? spaces : indent;
     }
+    frame->n_source = 0;
     frame->source_from = frame->line - (own - from);
     frame->source = diagnosis__new(memory, end - from, sizeof *frame->source);
     for (size_t i = from; i < end; i++) {
@@ -204,17 +205,13 @@ static bool warn_of_edit(struct diagnosis *diagnosis, const char *node,
 void diagnosis__warn_of_edits(struct diagnosis *diagnosis, const char *node)
 {
     const struct diagnosis_statement *statement = &diagnosis->statement;
-    const struct diagnosis_location *locations[] = {&statement->location,
-                                                    &statement->decision,
-                                                    &statement->earlier,
-                                                    &statement->reply,
-                                                    &statement->reply_decision,
-                                                    &statement->preemption,
-                                                    &statement->write,
-                                                    &statement->read,
-                                                    &statement->freed,
-                                                    &statement->allocated,
-                                                    NULL};
+    const struct diagnosis_location *locations[] = {
+        &statement->location,   &statement->decision,
+        &statement->earlier,    &statement->harm,
+        &statement->reply,      &statement->reply_decision,
+        &statement->preemption, &statement->write,
+        &statement->read,       &statement->freed,
+        &statement->allocated,  NULL};
     bool has_warned = false;
     for (size_t i = 0; locations[i] != NULL && !has_warned; i++) {
         has_warned = warn_of_edit(diagnosis, node, locations[i]);

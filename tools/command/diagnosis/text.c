@@ -71,6 +71,7 @@ void diagnosis_print_statement(const struct diagnosis *diagnosis, FILE *out)
     print_location("", &statement->preemption, true, out);
     print_location("", &statement->earlier, false, out);
     print_location("", &statement->decision, false, out);
+    print_location("", &statement->harm, true, out);
     print_location("", &statement->reply, true, out);
     print_location("", &statement->reply_decision, false, out);
     print_location("", &statement->write, true, out);

@@ -14,7 +14,7 @@
 struct guilty_place guilty_place_of(const struct diagnosis *diagnosis)
 {
     const struct diagnosis_location *guilty =
-        diagnosis_guilty_location(diagnosis);
+        diagnosis_lasting_location(diagnosis);
     struct guilty_place place = {0};
     /* Without a rule, a statement is only where the harm has shown. */
     if (guilty == NULL || guilty->frames->line == 0 || !diagnosis->led_there ||

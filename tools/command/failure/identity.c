@@ -208,7 +208,7 @@ static void identify_violation(struct identity *identity,
                                const struct diagnosis *diagnosis)
 {
     const struct diagnosis_location *guilty =
-        diagnosis_guilty_location(diagnosis);
+        diagnosis_lasting_location(diagnosis);
     /* A statement that broke no rule is only where the harm has shown, and that
      * varies. Without lines, a library cannot be told from its adapter. */
     bool is_harm = diagnosis->led_there && diagnosis->rule == NULL;
@@ -297,7 +297,9 @@ uint64_t identity_signature(const struct failed_run *run)
 char *identity_guilty_statement(const struct failed_run *run)
 {
     struct diagnosis diagnosis = failed_run_diagnosis(run);
-    const struct diagnosis_location *stack = &diagnosis.statement.location;
+    const struct diagnosis_location *stack =
+        diagnosis.statement.harm.n_frames > 0 ? &diagnosis.statement.harm
+                                              : &diagnosis.statement.location;
     struct sim_text text = {0};
     struct identity identity;
     if (stack->n_frames > 0) {

@@ -29,10 +29,11 @@ import { make } from "view/dom";
  * Where in the source a failure arose, as 'raftsim explain --json' prints it.
  * @typedef {Object} Diagnosis
  * @property {Statement & {what?: string, earlier?: Location, reply?: Statement, write?: Location,
- *   read?: Location}} [statement]
+ *   read?: Location, harm?: Location, symptom?: boolean}} [statement]
  *   The guilty statement. `what` is the kind of state change that it made; `earlier` is a previous
  *   apply, or the return before a response; `reply` is where a reply that it miscounted was made;
  *   `write` and `read` are where a change that a restart lost went to disk, and was read back.
+ *   `harm` is where the node relied on its mistake. A `symptom` may only show the harm of one.
  * @property {string} [hint] How to get a line that is missing.
  * @property {Thread[]} [threads] What the nodes' threads were doing at the end.
  * @property {{node: number, program?: number, ends_at_finding?: boolean, lines: string[],
@@ -127,10 +128,10 @@ export function statementOf(diagnosis) {
   if (statement === undefined) {
     return "";
   }
-  const { what, earlier, decision, reply, write, read } = statement;
-  const others = [earlier, decision, reply, reply?.decision, write, read].flatMap(
+  const { what, symptom, earlier, decision, harm, reply, write, read } = statement;
+  const others = [earlier, decision, harm, reply, reply?.decision, write, read].flatMap(
     (location) => location === undefined ? [] : [locationOf(location.text, location, "related")]);
-  const look = what === "answer" ? "related" : "guilty";
+  const look = symptom || what === "answer" ? "related" : "guilty";
   return make("div", locationOf(statement.text, statement, look), ...others,
     diagnosis?.hint === undefined ? "" : make("p", diagnosis.hint));
 }

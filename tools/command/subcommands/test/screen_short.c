@@ -80,6 +80,16 @@ static void print_repeat(const struct screen *screen,
     free(command);
 }
 
+static const char *label_of(const struct diagnosis_statement *statement)
+{
+    if (statement->kind == SIM_STATE_CHANGE_RESPONSE) {
+        return "Answered at";
+    }
+    /* The place of a lost change is its write. */
+    return diagnosis_is_symptom(statement) && !statement->was_lost ? "Shows at"
+                                                                   : "At";
+}
+
 /* Prints a cause without source; `shows_text` adds its description. */
 static void print_briefly(const struct screen *screen,
                           const struct finding *cause, bool shows_text,
@@ -107,10 +117,8 @@ static void print_briefly(const struct screen *screen,
     if (location != NULL) {
         const struct diagnosis_frame *frame = location->frames;
         fprintf(out, "%*s%s %s%s%s\n", INDENT, "",
-                example->diagnosis.statement.kind == SIM_STATE_CHANGE_RESPONSE
-                    ? "Answered at"
-                    : "At",
-                frame->file, frame->line > 0 ? "" : ", in ",
+                label_of(&example->diagnosis.statement), frame->file,
+                frame->line > 0 ? "" : ", in ",
                 frame->line > 0 ? diagnosis_line_suffix(frame).text
                                 : frame->function);
     }

@@ -8,7 +8,7 @@
 #include "tools/command/subcommands/test/screen.h"
 
 #define ALL SIZE_MAX    /* no limit, in a struct cut */
-#define N_LOCATIONS 10u /* source locations in a diagnosis_statement */
+#define N_LOCATIONS 11u /* source locations in a diagnosis_statement */
 
 #define NO_SOURCE (ALL - 1) /* as lines on each side: not even the line */
 
@@ -87,9 +87,9 @@ static void print_statement(struct diagnosis diagnosis, const struct cut *cut,
 {
     struct diagnosis_statement *all = &diagnosis.statement;
     struct diagnosis_location *locations[N_LOCATIONS] = {
-        &all->location, &all->preemption,     &all->earlier, &all->decision,
-        &all->reply,    &all->reply_decision, &all->write,   &all->read,
-        &all->freed,    &all->allocated};
+        &all->location, &all->preemption, &all->earlier,        &all->decision,
+        &all->harm,     &all->reply,      &all->reply_decision, &all->write,
+        &all->read,     &all->freed,      &all->allocated};
     size_t count = 0;
     for (size_t i = 0; i < N_LOCATIONS; i++) {
         if (locations[i]->text != NULL && ++count > cut->locations) {
