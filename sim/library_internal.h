@@ -8,9 +8,12 @@
 
 #include "sim/answers.h"
 #include "sim/configuration.h"
-#include "sim/library.h" /* NOLINT(misc-header-include-cycle) */
 #include "sim/library_members.h"
 #include "sim/node.h"
+
+#ifndef SIM_LIBRARY_H /* for tools that read this file alone */
+#include "sim/library.h"
+#endif
 
 /* NOLINTBEGIN(bugprone-reserved-identifier): two underscores mark an internal
  * name, as in the rest of raftsim. Only C++ reserves such names. */

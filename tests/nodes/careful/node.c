@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "raft.h"
+#include "sim/configuration.h"
 #include "sim/library.h"
 
 /* --- members -------------------------------------------------------------- */
