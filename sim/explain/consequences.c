@@ -2,6 +2,8 @@
  * ends at its first violation, so a row has only the properties that can be the
  * first to fail. For example, a second vote can make logs differ, but only by
  * way of two leaders in one term, and that would have ended the run. */
+#include "sim/explain/consequences.h"
+
 #include <string.h>
 
 #include "sim/explain/internal.h"
@@ -100,11 +102,17 @@ static uint32_t consequences_of(const struct sim_rule *rule)
     return rule->kind == SIM_AVAILABILITY ? SERVICE : ANYTHING;
 }
 
+bool sim_why_can_lead_to(const struct sim_rule *rule,
+                         enum sim_property property)
+{
+    return (consequences_of(rule) & BIT(property)) != 0;
+}
+
 bool why__can_cause(const struct sim_rule *rule, uint64_t step,
                     const struct sim_violation *violation)
 {
     return violation == NULL ||
-           (consequences_of(rule) & BIT(violation->property)) != 0 ||
+           sim_why_can_lead_to(rule, violation->property) ||
            (step == violation->step && rule->kind == SIM_SAFETY &&
             violation->property != SIM_PROGRESS);
 }

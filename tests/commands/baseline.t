@@ -362,6 +362,17 @@ An entry stays as long as it has runs of a topic that the update has not made.
   $ judge "$(finding "$early, callers='h'" $risk 1)"
   PASSED: 100 runs; 1 known cause ended 1% of the runs; 15 topics not reached
 
+## An entry of format 1 that blames an unrelated breach accepts the true cause of its check (all)
+
+  $ logs=log_matching.different_entry other="rule='conflict_is_deleted', function='g'"
+  $ judge "$(finding "$vote" $logs 30) $(finding "$vote" $leaders 1)" --update-baseline &>out
+  $ edit b.json "b['version'] = 1"
+  $ judge "$(finding "$other" $logs 30)" | pick -o '^[A-Z]{6,}'
+  PASSED
+  $ judge "$(finding "$other" $leaders 1)" | pick -o '^[A-Z]{6,}'
+  FAILED
+  [1]
+
 ## Updates at the same time lose no cause (all)
 
   $ for i in 1 2 3 4 5 6 7 8; do report "$(finding "rule='one_vote', function='f$i'" $leaders 1)"; cp r.json $i.json; done

@@ -10,6 +10,8 @@
 #include "sim/base/numbers.h"
 #include "sim/check/checks.h"
 #include "sim/check/survivable.h"
+#include "sim/explain/consequences.h"
+#include "sim/rules/rules.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/statistics/rates.h"
@@ -132,6 +134,20 @@ static bool has_any_check(const struct baseline_entry *entry)
     return false;
 }
 
+/* Such an entry may blame a breach that cannot lead to its check. It then
+ * stands for the true cause of that check. */
+static bool blames_unrelated_rule(const struct baseline_entry *entry,
+                                  const struct finding *finding)
+{
+    const struct sim_rule *rule =
+        sim_rule_named(entry->identity.parts[IDENTITY_RULE]);
+    enum sim_check check = sim_check_named(finding->id.check);
+    return entry->is_of_format_1 && rule != NULL && check != SIM_CHECK_COUNT &&
+           find_check(entry, finding) != NULL &&
+           sim_check_property(check) != SIM_CONTRACT &&
+           !sim_why_can_lead_to(rule, sim_check_property(check));
+}
+
 /* Returns whether such an entry has this kind of stall, with another request.
  * That has always been accepted in a single run. */
 static bool has_like_stall(const struct baseline *baseline,
@@ -165,6 +181,9 @@ static uint64_t count_runs_of(const struct findings *findings,
 bool baseline_covers(const struct baseline_entry *entry,
                      const struct finding *finding)
 {
+    if (blames_unrelated_rule(entry, finding)) {
+        return true;
+    }
     if (entry->is_of_format_1) {
         return covers_in_format_1(&entry->identity, finding);
     }
@@ -264,7 +283,8 @@ static bool shares_rate(const struct baseline_entry *entry,
                         const struct finding *finding)
 {
     return entry->is_of_format_1
-               ? is_alike_in_format_1(&entry->identity, &finding->identity)
+               ? is_alike_in_format_1(&entry->identity, &finding->identity) ||
+                     blames_unrelated_rule(entry, finding)
                : baseline_covers(entry, finding);
 }
 
