@@ -145,7 +145,8 @@ struct sim_library {
 static inline struct sim_adapter *sim_adapter_current(void);
 
 /* Returns a number from 0 to 2^31 - 1 that follows from the run's seed. So do
- * rand() and random(), also in the libraries that the adapter loads. */
+ * rand() and random(), also in the libraries that the adapter is linked with.
+ */
 static inline uint32_t sim_adapter_random(void *node);
 
 /* Asks for one call of timeout(), in place of any that was asked for before. */

@@ -1020,10 +1020,15 @@ static inline const char *sim_adapter__reason(const struct sim_node *base)
 
 /* --- starts and crashes --------------------------------------------------- */
 
-/* Returns the function that the library lacks, or NULL. */
+/* Returns what the library lacks, or NULL. */
 static inline const char *sim_adapter__lack(const struct sim_library *library)
 {
     bool has_one_timer = (library->timeout == NULL) != (library->tick == NULL);
+    uint32_t shows = library->type.shows;
+    if (library->change != NULL && shows != 0 &&
+        (shows & SIM_SHOWS_ROLE) == 0) {
+        return "SIM_SHOWS_ROLE for change()"; /* A sole voter sends nothing. */
+    }
     return library->create == NULL    ? "create()"
            : library->destroy == NULL ? "destroy()"
            : library->receive == NULL ? "receive()"

@@ -342,9 +342,14 @@ static void reset_peers(const struct sim_settings *settings,
     node->unheard_us = 0;
 }
 
-void sim_settings_call_failed(struct sim_settings *settings, uint32_t node)
+void sim_settings_call_failed(struct sim_settings *settings, uint32_t node,
+                              uint32_t down_peer)
 {
-    settings->nodes[node].has_failed_call = true;
+    if (down_peer == SIM_NONE) {
+        settings->nodes[node].has_failed_call = true;
+    } else {
+        sim_set_add(&settings->nodes[node].unreached, down_peer);
+    }
 }
 
 void sim_settings_step(struct sim_settings *settings,

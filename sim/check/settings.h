@@ -27,8 +27,10 @@ void sim_settings_boot(struct sim_settings *settings, uint32_t node,
                        const struct sim_view *view,
                        const struct sim_configuration *members);
 
-/* Notes that a call of the node has failed, so that it may miss heartbeats. */
-void sim_settings_call_failed(struct sim_settings *settings, uint32_t node);
+/* Notes that a call of the node has failed, so that it may miss heartbeats:
+ * only that to `down_peer`, unless this is SIM_NONE. */
+void sim_settings_call_failed(struct sim_settings *settings, uint32_t node,
+                              uint32_t down_peer);
 
 /* Checks a step after the checker has. */
 void sim_settings_step(struct sim_settings *settings,

@@ -36,7 +36,9 @@ struct settings_asker {
 
 /* What is known of one node since its start. Times are by its own clock. */
 struct settings_node {
-    bool has_failed_call; /* Since its last start. */
+    bool has_failed_call; /* By a fault, since its last start. */
+    struct sim_set
+        unreached; /* The peers that were down at one of its sends. */
     const struct sim_node_options *options;
     struct sim_configuration members; /* the configuration that it uses */
     bool saw_priorities;    /* a member had a priority since its start */

@@ -68,7 +68,7 @@ static void check_heartbeats(struct sim_settings *settings, uint32_t id)
          to != SIM_NONE && !node->has_failed_call &&
          node->options->failed_allocations_ppm == 0;
          to = sim_set_next(&members, to)) {
-        if (to != id &&
+        if (to != id && !sim_set_has(&node->unreached, to) &&
             is_first_violation(settings, node->peers[to].sent_us + interval_us <
                                              node->timer_us)) {
             sim_show_duration(settings->evidence, "it sent nothing for",

@@ -261,7 +261,9 @@ static bool commits_beyond_request(const struct rule_step *s)
         bool starts = r->kind == REC_START;
         bool led = may_have_led(s, at);
         uint64_t end = r->view.commit_index;
-        if (!starts) {
+        if (starts && r->view.snapshot.index > end) {
+            end = r->view.snapshot.index; /* It shows that when it restores. */
+        } else if (!starts) {
             end = led ? r->view.last.index : allowed_commit(rec, at);
         }
         best = end > best ? end : best;

@@ -382,6 +382,13 @@ static bool may_violate(const struct rule_step *s)
                  sim_log_tree_position(s->rec->tree, s->r->tip)) != 0));
 }
 
+/* After a failed save, a node may keep the entries in memory, and save them in
+ * a step whose request has nothing to do with them. */
+static bool may_save_late(const struct rule_step *s)
+{
+    return s->r->exempt.failed_call;
+}
+
 static const struct sim_rule rules[] = {
     {"leader_appends", SIM_SAFETY, REC_FACT_LOG,
      "A leader never overwrites or deletes entries in its own log (paper, "
@@ -391,7 +398,8 @@ static const struct sim_rule rules[] = {
      "A follower rejects new entries if its log has no entry at the preceding "
      "index with the term that the leader names (paper, 5.3).",
      .fault = "accepts a request that does not fit its log",
-     .step = skips_consistency_check, .off_with = SIM_OFF_NO_MESSAGE_READ},
+     .step = skips_consistency_check, .is_exempt = may_save_late,
+     .off_with = SIM_OFF_NO_MESSAGE_READ},
     {"conflict_is_deleted", SIM_SAFETY, REC_FACT_LOG,
      "A follower deletes an entry that conflicts with a new one, and all that "
      "follow it, and appends the entries that it lacks (paper, Figure 2).",
@@ -400,7 +408,7 @@ static const struct sim_rule rules[] = {
     {"appends_what_is_sent", SIM_SAFETY, REC_FACT_LOG,
      "A follower appends the entries of a request that its log does not have, "
      "each at its own index (paper, Figure 2).",
-     .fault = "appends more than it was sent", .needs_save = true,
+     .fault = "appends more than it was sent", .is_exempt = may_save_late,
      .step = appends_beyond_request, .by_states = rules__appends_as_follower,
      .off_with = SIM_OFF_NO_MESSAGE_READ},
     {"no_match_is_deleted", SIM_SAFETY, REC_FACT_LOG,

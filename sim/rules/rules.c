@@ -7,6 +7,7 @@
 #include "sim/check/evidence.h"
 #include "sim/check/survivable.h"
 #include "sim/rules/internal.h"
+#include "sim/trace/event.h"
 
 #define HOW_SIZE 1024u
 
@@ -64,14 +65,34 @@ bool rules__grants(const struct rule_step *s, enum sim_message_kind kind)
 
 /* --- records ------------------------------------------------------------- */
 
+/* Returns whether a node that has had a failed call need not keep the rule. */
+static bool is_excused_by_call(const struct sim_rule *rule,
+                               const struct rule_step *s)
+{
+    /* A node that stops does nothing in that step, and one that goes on may be
+     * late with any duty. */
+    if (s->r->exempt.ended || rule->kind == SIM_AVAILABILITY) {
+        return true;
+    }
+
+    /* The failed calls of a step are recorded directly before it. */
+    for (uint32_t at = s->record; rule->needs_save && at > 0; at--) {
+        const struct sim_world_event *event =
+            sim_rec_get(s->rec, at - 1)->rare->event;
+        if (event == NULL || event->kind != SIM_WORLD_CALL_FAILED) {
+            break;
+        }
+        if (event->call != SIM_CALL_SEND) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static inline bool breaks_in_step(const struct sim_rule *rule,
                                   const struct rule_step *s)
 {
-    /* A node that stops after a failed call does nothing at all in that step.
-     */
-    if (s->r->exempt.failed_call &&
-        (s->r->exempt.ended || rule->kind == SIM_AVAILABILITY ||
-         rule->needs_save)) {
+    if (s->r->exempt.failed_call && is_excused_by_call(rule, s)) {
         return false;
     }
     if (rule->is_exempt != NULL && rule->is_exempt(s)) {

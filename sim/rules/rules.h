@@ -65,9 +65,8 @@ struct sim_rule {
     /* Leases rely on the rule: after a violation, a leader is not at fault for
      * a stale lease. */
     bool leases_rely;
-    /* Whether this rule of safety requires a save, so that a node whose call
-     * has failed is excused from it, as it is from all rules of availability.
-     */
+    /* Whether keeping the rule takes a save, so that a step is excused if a
+     * save or an allocation fails in it. */
     bool needs_save;
 };
 

@@ -56,7 +56,7 @@ static bool fails(struct sim_calls *base, enum sim_call_kind kind, uint32_t to)
     calls->n_failed[kind]++;
     calls->n_injected += !is_refused;
     machine->exempt.failed_call |= !is_refused;
-    observers__call_failed(cluster, node);
+    observers__call_failed(cluster, node, is_refused ? to : SIM_NONE);
     SIM_REPORT(cluster, SIM_WORLD_CALL_FAILED, .node = node, .call = kind,
                .number = to);
     return true;
@@ -83,6 +83,14 @@ void cluster__go_down_on_call_error(struct sim_cluster *cluster, uint32_t node)
         cluster, node, false,
         cluster__unfinished_policy(cluster, node, SIM_UNFINISHED_USUAL),
         &cluster->machines[node].crash_prng);
+
+    /* Without a fault whose end would start it, it starts at once. A node that
+     * stayed down would call off the wait for progress, and hide a stall. */
+    if (!sim_cluster_has_call_errors(cluster, node) &&
+        !sim_disk_is_full(cluster->machines[node].disk)) {
+        step_of(cluster)->delivered = NULL;
+        sim_cluster_start(cluster, node);
+    }
 }
 
 bool sim_cluster_has_call_errors(const struct sim_cluster *cluster,

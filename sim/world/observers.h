@@ -31,8 +31,10 @@ void observers__drop_step(struct sim_cluster *cluster);
  * relax checks until it crashes: after a failed write, its log may shrink. */
 void observers__exempt(struct sim_cluster *cluster, uint32_t node);
 
-/* A save, a send or an allocation of the node fails in the current step. */
-void observers__call_failed(struct sim_cluster *cluster, uint32_t node);
+/* A save, a send or an allocation of the node fails in the current step,
+ * because `down_peer` is down or, with SIM_NONE, because of a fault. */
+void observers__call_failed(struct sim_cluster *cluster, uint32_t node,
+                            uint32_t down_peer);
 
 /* Reports that the node has become leader of `term`. */
 void observers__leader(struct sim_cluster *cluster, uint32_t node,

@@ -97,6 +97,26 @@ Saves, sends and allocations that fail, through sim/library.h.
   PASSED
   PASSED
 
+## A stop after the last fault does not hide a stall
+
+  $ notes='s/if (sim_adapter_save_fails(node)) {/& ((struct raft *)((struct sim_adapter *)node)->raft)->peers[0].has_voted = 1;/'
+  $ late="$notes"'; s/raft->now_us = node->now_us;/& if (raft->peers[0].has_voted) sim_adapter_stop(node, "disk");/'
+  $ echo '{"nodes": 3, "duration": "300ms", "expect": {"progress_within": "2s"},
+  >   "faults": [{"at": "0s", "fail_calls": {"nodes": "all", "saves": "100%"}}]}' >s.json
+  $ build "$late"; outcome s.json
+  AS EXPECTED (--node ./my.so)
+  $ build "$late; s/has_majority(raft, 0)/false/"; raftsim run s.json --portable --node ./my.so | pick '^FAILED'
+  FAILED: progress was violated (--node ./my.so)
+  [1]
+
+## A failed save excuses a higher term only in its own step (all)
+
+  $ build 's/if (!raft->host.save_entry(.*/& raft->peers[0].has_voted = 1;/
+  >   s/if (message->term > raft->term) {/& if (raft->peers[0].has_voted \&\& message->type == APPENDED) return;/'
+  $ raftsim sweep test/failed-saves --seeds 1..40 -j1 --portable --rules --node ./my.so 2>&1 | grep -o 'rule higher_term_wins' | uniq
+  rule higher_term_wins
+  [1]
+
 ## A stop without a fault fails the run, also if a receiver is down
 
   $ build 's/if (sim_adapter_send_fails(node, to)) {/& sim_adapter_stop(node, "100%s refused");/'

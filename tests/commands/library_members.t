@@ -129,3 +129,13 @@ The adapter saves this entry behind the back of the library, so the run fails af
   $ play s.json --trace - | grep -o 'voters 1, 4, 5; old voters [0-9, ]*[0-9]' | uniq
   voters 1, 4, 5; old voters 1, 2, 3
   [1]
+
+## A library may hide its commit index, but not its role
+
+  $ build 's/\.change = change,/& .type.shows = SIM_SHOWS_ROLE | SIM_SHOWS_HARD_STATE,/'
+  $ sweep test/churn 5
+  PASSED
+  $ build 's/\.change = change,/& .type.shows = SIM_SHOWS_HARD_STATE,/'
+  $ play test/churn | pick -o 'needs SIM_SHOWS_ROLE'
+  needs SIM_SHOWS_ROLE
+  [3]
