@@ -403,8 +403,9 @@ static const struct sim_rule rules[] = {
     {"conflict_is_deleted", SIM_SAFETY, REC_FACT_LOG,
      "A follower deletes an entry that conflicts with a new one, and all that "
      "follow it, and appends the entries that it lacks (paper, Figure 2).",
-     .fault = "does not take over the leader's entries", .needs_save = true,
-     .step = keeps_conflict, .by_states = rules__keeps_other_entry},
+     .fault = "does not take over the leader's entries",
+     .is_exempt = may_save_late, .step = keeps_conflict,
+     .by_states = rules__keeps_other_entry},
     {"appends_what_is_sent", SIM_SAFETY, REC_FACT_LOG,
      "A follower appends the entries of a request that its log does not have, "
      "each at its own index (paper, Figure 2).",
