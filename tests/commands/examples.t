@@ -113,7 +113,7 @@ The names that are left out also name pages or a property.
   $ echo '{"faults": [{"at": "1s", "elect": 1}, {"at": "2s", "write": 1}]}' | refused raftsim check - | cut -c-140
   standard input:1:13: /faults/0: this fault has no action; add one: "crash", "restart", "pause", "resume", "partition", "isolate", "cut", "br
   standard input:1:26: /faults/0/elect: unknown key "elect"; possible here: one action, and "at", "after", "when", "for" or "optional"
-  standard input:1:39: /faults/1: this fault has no action; see above
+  standard input:1:39: /faults/1: the same problem as at 1:13
   standard input:1:52: /faults/1/write: unknown key "write"; possible here: one action, and "at", "after", "when", "for" or "optional"
   Examples that work:
     Node 2 starts the first election (in "faults"):

@@ -16,8 +16,8 @@
 /* So many problems of a file are printed, which fit on a screen. */
 #define MAX_PROBLEMS 20u
 
-/* Advice of more bytes, such as the list of all actions, is printed once. */
-#define LONG_ADVICE 240u
+/* A message of more bytes, as with the list of all actions, is printed once. */
+#define LONG_MESSAGE 270u
 
 #define NO_MEMORY "the file does not fit into memory"
 
@@ -26,19 +26,18 @@ const char *input_name(const char *path)
     return strcmp(path, "-") == 0 ? "standard input" : path;
 }
 
-/* Returns the long advice of problem `index` if an earlier problem has the same
- * message, or else NULL. */
-static const char *repeated_advice(const struct sim_scenario_problems *problems,
-                                   uint32_t index)
+/* Returns an earlier problem with the same long message as the one at `index`,
+ * or NULL. */
+static const struct sim_scenario_problem *
+earlier_equal(const struct sim_scenario_problems *problems, uint32_t index)
 {
     const char *message = problems->items[index].message;
-    const char *advice = strstr(message, "; ");
-    if (advice == NULL || strlen(advice) <= LONG_ADVICE) {
+    if (strlen(message) <= LONG_MESSAGE) {
         return NULL;
     }
     for (uint32_t i = 0; i < index; i++) {
         if (strcmp(problems->items[i].message, message) == 0) {
-            return advice;
+            return &problems->items[i];
         }
     }
     return NULL;
@@ -49,15 +48,15 @@ static void print_problem(FILE *out, const char *name,
                           uint32_t index)
 {
     const struct sim_scenario_problem *problem = &problems->items[index];
-    const char *advice = repeated_advice(problems, index);
+    const struct sim_scenario_problem *equal = earlier_equal(problems, index);
     fprintf(out, "%s:%u:%u: ", name, (unsigned)problem->line,
             (unsigned)problem->column);
     if (problem->pointer[0] != '\0') {
         fprintf(out, "%s: ", problem->pointer);
     }
-    if (advice != NULL) {
-        fprintf(out, "%.*s; see above\n", (int)(advice - problem->message),
-                problem->message);
+    if (equal != NULL) {
+        fprintf(out, "the same problem as at %u:%u\n", (unsigned)equal->line,
+                (unsigned)equal->column);
     } else {
         fprintf(out, "%s\n", problem->message);
     }
