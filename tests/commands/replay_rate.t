@@ -91,6 +91,17 @@ It is as long with several workers, and finds the same seed first.
   FAILS DIFFERENTLY
   [3]
 
+The wording of the saved message counts only in a file of 1.1.0, which has no fingerprint.
+
+  $ cp f/one-1.json saved
+  $ for edit in 's/the program crashed: /it broke with /' '/"fingerprint":/d'; do
+  >   sed "$edit" saved >f/one-1.json
+  >   ERROR='panic: index 12 of 0xd8 in raft.go:145 in cut' answer --search 0
+  > done
+  STILL FAILING in the same way
+  STILL FAILING in the same way
+  [3]
+
 ## The test measures the rate, with --runs in no more runs than it made (all)
 
   $ FAILS=1 raftsim test --node ./picky --runs 8 -j 2 -f all >/dev/null 2>&1

@@ -158,8 +158,9 @@ static void read_failure(struct sim_json *json, struct artifact *artifact)
     const char *rule = newer_text_of(json, failure, "rule");
     const char *site = newer_text_of(json, failure, "site");
     const char *error = newer_text_of(json, failure, "error");
+    const char *fingerprint = newer_text_of(json, failure, "fingerprint");
     if (what != NULL && kind != NULL && site != NULL && text != NULL &&
-        check != NULL && rule != NULL && error != NULL) {
+        check != NULL && rule != NULL && error != NULL && fingerprint != NULL) {
         failure_read(&artifact->failure, what, check, kind, rule);
         failure_read_site(&artifact->failure, site);
         if (artifact->machine_version < SIM_SINCE_PROGRAM_CHECKS) {
@@ -167,6 +168,7 @@ static void read_failure(struct sim_json *json, struct artifact *artifact)
         }
         terminal_make_plain(artifact->failure.what, TERMINAL_ONE_LINE);
         artifact->text = plain_copy(text, TERMINAL_LINES);
+        artifact->fingerprint = plain_copy(fingerprint, TERMINAL_ONE_LINE);
         artifact->error =
             plain_copy(error[0] != '\0' ? error : error_in_old_message(text),
                        TERMINAL_ONE_LINE);
@@ -490,6 +492,7 @@ void artifact_clear(struct artifact *artifact)
 {
     free(artifact->text);
     free(artifact->error);
+    free(artifact->fingerprint);
     free(artifact->last_steps);
     free(artifact->file);
     free(artifact->node);

@@ -10,16 +10,15 @@
  *   binary             the node's build, if its program names one
  *   max_steps, max_time_us  the run's limits, if it had any
  *   failure            "what", "check", "kind", "rule" and "site" (failure.h),
- *                      the "text" of this one failure, and the "error" that a
- *                      program has reported as its crash
- *   diagnosis          the stack of a crash or a hang, for people to read
- *   exemptions         with "node": their names (exemptions.def), or "none"
- *   steps, time_us, hash  the length and the hash of the whole run
- *   guilty             the first "step" to break a "rule" of Raft, if known
- *   place              the guilty "functions" and "line", if they were traced
- *   rate               how often other seeds failed, if `test` measured it
- *   faults             the lines of the trace at which faults struck
- *   last_steps         the last lines of the trace
+ *                      the "text" of this one failure, the "error" that a
+ * program has reported as its crash, and that crash's "fingerprint" diagnosis
+ * the stack of a crash or a hang, for people to read exemptions         with
+ * "node": their names (exemptions.def), or "none" steps, time_us, hash  the
+ * length and the hash of the whole run guilty             the first "step" to
+ * break a "rule" of Raft, if known place              the guilty "functions"
+ * and "line", if they were traced rate               how often other seeds
+ * failed, if `test` measured it faults             the lines of the trace at
+ * which faults struck last_steps         the last lines of the trace
  *   server_file        the text of a shipped server's file (server_copy.h)
  *   scenario           the scenario, with its random choices made
  *   decisions          the random decisions (sim/run/recording_json.h)
@@ -46,7 +45,8 @@ struct artifact {
     struct guilty_place place;    /* Where in the source it was broken. */
     struct rate rate;             /* How often other seeds failed alike. */
     char *text;                   /* Message of the failure. */
-    char *error; /* The crash that its program reported, or "". */
+    char *error;       /* The crash that its program reported, or "". */
+    char *fingerprint; /* See program_fingerprint(). Up to 1.1.0, it is "". */
     /* The last lines of the trace, each with its newline, or "". */
     char *last_steps;
     char *file;               /* Path of the scenario. */

@@ -268,6 +268,10 @@ static void put_header(struct sim_json_writer *writer, const char *file,
     json_put_if_any(writer, "rule", failure->rule);
     json_put_if_any(writer, "site", failure->site);
     json_put_if_any(writer, "error", error);
+    if (failure->is_crash) {
+        json_put_if_any(writer, "fingerprint",
+                        program_fingerprint(limits->node_type));
+    }
     sim_json_put_text(writer, "text", text);
     sim_json_close_object(writer);
 }

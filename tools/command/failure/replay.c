@@ -46,7 +46,19 @@ static bool is_same_crash(const char *a, const char *b, char end)
     }
 }
 
+/* The files of releases up to 1.1.0 have only the message. */
+static bool is_saved_crash(const struct artifact *artifact,
+                           const struct sim_node_type *type,
+                           const struct sim_result *result)
+{
+    return artifact->fingerprint[0] != '\0'
+               ? is_same_crash(program_fingerprint(type), artifact->fingerprint,
+                               '\0')
+               : is_same_crash(failure_message(result), artifact->text, '\0');
+}
+
 static enum replay_end end_of(const struct artifact *artifact,
+                              const struct sim_node_type *type,
                               const struct runner_outcome *outcome,
                               const struct replay *replay)
 {
@@ -58,8 +70,7 @@ static enum replay_end end_of(const struct artifact *artifact,
         return replay->raftsim_changed ? REPLAY_OUTDATED : REPLAY_PASSED;
     }
     if (failure->is_crash && artifact->failure.is_crash &&
-        is_same_crash(failure_message(&outcome->result), artifact->text,
-                      '\0')) {
+        is_saved_crash(artifact, type, &outcome->result)) {
         return REPLAY_SAME;
     }
     return replay_end_of(failure, &artifact->failure);
@@ -177,7 +188,7 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
         (!replay->same_hash || replay->failure.type == FAILURE_NONE);
     replay->binary_changed =
         artifact_has_other_binary(artifact, simulation->node_type);
-    replay->end = end_of(artifact, outcome, replay);
+    replay->end = end_of(artifact, simulation->node_type, outcome, replay);
     /* The saved crash may still happen, and only give a remark now. */
     const struct strvec *guesses = program_guesses(simulation->node_type);
     for (size_t i = 0; artifact->error[0] != '\0' && i < guesses->count; i++) {

@@ -233,11 +233,17 @@ static void name_crash(struct program_child *child, const char *error,
     terminal_make_plain(child->end.crash, TERMINAL_ONE_LINE);
 }
 
-/* Adds where the program has crashed to the name of the crash and to the
- * problem, if its error alone does not tell it from other crashes. */
+/* Makes the fingerprint. If the error alone does not tell the crash from
+ * others, it adds the place to that, to the name of the crash and to the
+ * problem. */
 static void add_crash_site(struct program_child *child,
                            const struct program_crash *crash)
 {
+    struct sim_text fingerprint =
+        sim_text_in(child->fingerprint, sizeof child->fingerprint);
+    sim_text_put(&fingerprint,
+                 crash->error[0] != '\0' ? crash->error : child->end.crash);
+
     char *name = child->end.crash;
     if (!error_line_needs_site(name, sizeof child->end.crash)) {
         return;
@@ -254,6 +260,7 @@ static void add_crash_site(struct program_child *child,
         if (strstr(crash->error, location.text) == NULL) {
             sim_text_add(&rest, " (at %s, in %s)", location.text,
                          site->function);
+            sim_text_add(&fingerprint, " %s %s", location.text, site->function);
         }
     } else if (crash->address != NULL) {
         /* A native server without debug information has only an address. */

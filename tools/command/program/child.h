@@ -60,6 +60,7 @@ struct program_child {
     char problem[PROGRAM_PROBLEM_SIZE]; /* What it did wrong, as a sentence. */
     struct sim_program_end end;         /* Why it stopped answering. */
     char reported_error[PROGRAM_PROBLEM_SIZE]; /* Its "crashed", or "". */
+    char fingerprint[PROGRAM_PROBLEM_SIZE];    /* See program_fingerprint(). */
 
     /* Notes from its standard error, which describe a crash. */
     struct program_partial_line line, marked_line;

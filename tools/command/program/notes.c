@@ -166,12 +166,20 @@ const char *program_reported_error(const struct sim_node_type *type)
     return program__of(type)->reported_error;
 }
 
+const char *program_fingerprint(const struct sim_node_type *type)
+{
+    return program__of(type)->fingerprint;
+}
+
 void program__note_failure(const struct program_node *node)
 {
     struct program_notes *notes = &node->program->notes;
     const struct program_child *child = &node->child;
     memcpy(node->program->reported_error, child->reported_error,
            sizeof child->reported_error);
+    memcpy(node->program->fingerprint, child->fingerprint,
+           sizeof child->fingerprint);
+    terminal_make_plain(node->program->fingerprint, TERMINAL_ONE_LINE);
     if (!notes->is_open || notes->failed_node != SIM_NONE) {
         return;
     }

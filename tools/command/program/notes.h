@@ -104,6 +104,11 @@ size_t program_notes_last_lines(const struct program_notes *notes,
                                 const struct program_line *until,
                                 const struct program_line **lines, size_t most);
 
+/* Returns the whole error and the place of a crash, if that was the latest way
+ * in which a process of the program failed; or else "". Saved failures hold it,
+ * so its form must not change. */
+const char *program_fingerprint(const struct sim_node_type *type);
+
 /* raftsim refuses a program that reaches one of raftsim's own limits, or whose
  * file for a kit has a mistake. From then on each step of its nodes fails, and
  * no result says anything about the Raft. So ask before you report a run. */

@@ -80,8 +80,9 @@ struct program {
 
     struct strvec guesses;     /* Sentences on what was assumed about it. */
     size_t n_declared_guesses; /* The first so many are from its declaration. */
-    /* The `reported_error` of the process that has failed last. */
+    /* These are copies from the process that has failed last. */
     char reported_error[PROGRAM_PROBLEM_SIZE];
+    char fingerprint[PROGRAM_PROBLEM_SIZE];
     struct lines lines; /* Line coverage not yet collected. */
     struct program_history history;
     struct program_smoke_run smoke;
