@@ -6,6 +6,7 @@
 
 #include "sim/faults/asks.h"
 #include "sim/scenario/scenario.h"
+#include "sim/scenario/spellings.h"
 #include "tests/support/effort.h"
 #include "tools/command/compose/compose.h"
 #include "tools/command/compose/quiet.h"
@@ -22,6 +23,7 @@ static void expect_valid(uint64_t support, uint64_t seed)
     struct sim_scenario *scenario =
         sim_scenario_parse(text, strlen(text), NULL, NULL);
     cr_assert_not_null(scenario, "%s", text);
+    cr_expect(sim_scenario_is_standard(text, strlen(text)), "%s", text);
     cr_expect_eq(scenario->seed, seed);
     cr_expect_not(sim_scenario_loses_writes(scenario), "%s", text);
     cr_expect((support & COMPOSE_FIVE_NODES) != 0 || scenario->nodes == 3);

@@ -582,19 +582,25 @@ char *run_request_edit(const struct run_request *request, const char *path,
     }
     /* A stream cannot be read again for the next seed. */
     enum composer composer = composer_of(bytes, *size);
-    if (composer != NO_COMPOSER && !scenario_files_is_stream(path)) {
+    bool is_composed =
+        composer != NO_COMPOSER && !scenario_files_is_stream(path);
+    if (is_composed) {
         free(bytes);
         if (!keeps_seed(request)) {
             return NULL;
         }
         bytes = compose(request, composer, size);
     }
-    bytes = other_rafts_apply(request->portable ? NULL : request->type,
-                              &request->set, path, bytes, size);
-    if (bytes == NULL || !normalize(&bytes, size)) {
-        return bytes;
+    /* A composer writes a valid scenario in the standard spelling, with a
+     * description. Reading it only to check that would slow down every run. */
+    if (!is_composed || request->set.count > 0) {
+        bytes = other_rafts_apply(request->portable ? NULL : request->type,
+                                  &request->set, path, bytes, size);
+        if (bytes == NULL || !normalize(&bytes, size)) {
+            return bytes;
+        }
+        bytes = describe(path, bytes, size);
     }
-    bytes = describe(path, bytes, size);
     if (request->portable || request->election_timeout_us > 0) {
         bytes = adapt(request, bytes, size);
     }
