@@ -58,6 +58,10 @@ done
 nm -D --defined-only "$lib/libraftsim.so" | awk '{ print $3 }' |
     grep -v '^sim_' && fail "these are shown, and should not be"
 
+# Meson has to find the shared library without the help of LD_LIBRARY_PATH.
+LD_LIBRARY_PATH='' PATH=$(dirname "$raftsim"):$PATH "$source/docs/own_tests.py" ||
+    fail "the manual's examples for a library's own tests"
+
 # This tree is not where it was configured to be: adapters are found all the same,
 # in the folder that raftsim.pc names.
 nodes=$(pkg-config --variable=nodedir raftsim)
