@@ -51,6 +51,32 @@ With 0.22, node 3 has a snapshot due when one message brings it a change of memb
   $ raftsim run due.json --seed 2 --node libraft | pick -o '^AS EXPECTED'
   AS EXPECTED
 
+## A follower of 0.15 refuses entries whose write has failed, and is restarted when its disk works (all)
+
+  $ pkg-config --modversion raft | grep -q '^0\.15' || exit 80
+  $ scenario '"faults": [{"at": "0s", "clock": {"nodes": 1, "jump": "400ms"}},
+  >   {"at": "500ms", "disk": {"nodes": 3, "full": true}, "for": "200ms"}]' >full.json
+  $ events() {
+  >   raftsim run full.json --node libraft --trace - "$@" |
+  >     pick -o '0[.]5[0-9]+] 3 -> 1 .*refused|0[.].*node 3 is down|0[.].*restart: node 3|^AS EXPECTED' |
+  >     sed -E 's/^(0[.].)[0-9]+]/\1 s/' | uniq
+  > }
+  $ events
+  0.5 s 3 -> 1 append_response: term 2, refused
+  0.7 s -- node 3 is down
+  0.7 s -- restart: node 3
+  AS EXPECTED
+  $ events --set machine_version=7
+  0.5 s -- node 3 is down
+  0.7 s -- restart: node 3
+  AS EXPECTED
+
+## The adapter follows a log that goes on after a snapshot whose write has failed (all)
+
+  $ pkg-config --modversion raft | grep -q '^0\.15' || exit 80
+  $ raftsim run libraft/dies/failed-install --set workload.stop=null --node libraft | pick -o '^AS EXPECTED'
+  AS EXPECTED
+
 ## The shipped baseline keeps the test of 0.15 green, although its runs go on after known breaches (all)
 
   $ pkg-config --modversion raft | grep -q '^0\.15' || exit 80

@@ -100,3 +100,4 @@ Another version of Go, or of a library below, may give another run.
 
   $ [ -z "$(left_out libraft)" ] && pkg-config --exact-version=0.15.0 raft || exit 80
   $ needs LIBRAFT_CHOICES libraft
+  $ needs SUPERVISOR libraft

@@ -16,6 +16,7 @@
 #include <string.h>
 
 #include "sim/base/versions.h"
+#include "sim/node/supervisor.h"
 #include "tools/nodes/libraft.h"
 
 /* --- a step --------------------------------------------------------------- */
@@ -227,6 +228,9 @@ static enum sim_node_status step(struct sim_node *node,
         sim_answers_written(&self->answers, input->written.write_id);
         libraft_io_written(self, input->written.write_id);
         break;
+    case SIM_INPUT_FAILED:
+        libraft_io_failed(self);
+        break;
     case SIM_INPUT_PROPOSAL:
         libraft_take_proposal(self, input);
         break;
@@ -241,7 +245,6 @@ static enum sim_node_status step(struct sim_node *node,
         break;
     case SIM_INPUT_SESSION:
     case SIM_INPUT_READ:
-    case SIM_INPUT_FAILED:
         good = false; /* see `features` */
         break;
     }
@@ -288,15 +291,23 @@ static const char *const differences[] = {
     NULL,
 };
 
+/* 0.22 asserts that its writes succeed, so its machine goes down instead. */
+#ifdef RAFT_VERSION_NUMBER
+#define DISK_ERRORS 0
+#else
+#define DISK_ERRORS SIM_FEATURE_DISK_ERRORS
+#endif
+
 const struct sim_node_type raftsim_node_type = {
     .abi = SIM_NODE_ABI,
     .size = sizeof(struct sim_node_type),
     .name = "libraft",
     .features = SIM_FEATURE_SNAPSHOTS | SIM_FEATURE_MEMBERS |
                 SIM_FEATURE_TRANSFER | SIM_FEATURE_PRE_VOTE |
-                SIM_FEATURE_CHECK_QUORUM,
+                SIM_FEATURE_CHECK_QUORUM | DISK_ERRORS,
     .assumes = SIM_ASSUMES_FIFO | SIM_ASSUMES_HARD_STATE_AT_ONCE |
-               SIM_ASSUMES_FIRST_ENTRY | SIM_ASSUMES_TICKS,
+               SIM_ASSUMES_FIRST_ENTRY | SIM_ASSUMES_TICKS |
+               SIM_ASSUMES_SUPERVISOR,
     .shows = SIM_SHOWS_ROLE | SIM_SHOWS_HARD_STATE | SIM_SHOWS_LEADER |
              SIM_SHOWS_LAST | SIM_SHOWS_COMMIT_INDEX | SIM_SHOWS_LAST_APPLIED,
     .differences = differences,

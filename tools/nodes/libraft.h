@@ -159,7 +159,11 @@ struct libraft {
     struct sim_state_machine *machine;
     struct sim_position applied;
 
-    /* Its log after `applied`. The payloads are copies. */
+    /* A leader's snapshot whose write has failed, or {0, 0}. It has replaced
+     * the log in memory all the same, so nothing is applied any more. */
+    struct sim_position lost_snapshot;
+
+    /* Its log after that, or else after `applied`. The payloads are copies. */
     struct sim_entry *tail;
     size_t n_tail, tail_capacity;
 
@@ -180,6 +184,9 @@ void libraft_io_init(struct libraft *self);
 
 /* Writes up to this one are durable. */
 void libraft_io_written(struct libraft *self, uint64_t write_id);
+
+/* No write that is pending becomes durable. */
+void libraft_io_failed(struct libraft *self);
 
 /* Calls what is due, until nothing is. */
 void libraft_io_settle(struct libraft *self);

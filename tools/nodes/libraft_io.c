@@ -140,16 +140,21 @@ static int io_snapshot_put(struct raft_io *io, unsigned trailing,
     return 0;
 }
 
-static void finish_put(struct libraft *self, struct raft_io_snapshot_put *put)
+static void finish_put(struct libraft *self, struct raft_io_snapshot_put *put,
+                       int status)
 {
-    bytes_free(&self->snapshot.meta);
-    bytes_free(&self->snapshot.image);
-    self->snapshot = self->next_snapshot;
-    self->next_snapshot = (struct stored){.position = {0, 0}};
-    put->cb(put, 0);
+    if (status == 0) {
+        bytes_free(&self->snapshot.meta);
+        bytes_free(&self->snapshot.image);
+        self->snapshot = self->next_snapshot;
+        self->next_snapshot = (struct stored){.position = {0, 0}};
+    } else if (self->next_snapshot.position.index > self->applied.index) {
+        self->lost_snapshot = self->next_snapshot.position;
+    }
+    put->cb(put, status);
 }
 
-void libraft_io_written(struct libraft *self, uint64_t write_id)
+static void finish_writes(struct libraft *self, uint64_t write_id, int status)
 {
     while (self->n_pending > 0 && self->pending[0].write_id <= write_id) {
         struct pending pending = self->pending[0];
@@ -157,10 +162,28 @@ void libraft_io_written(struct libraft *self, uint64_t write_id)
         memmove(self->pending, self->pending + 1,
                 self->n_pending * sizeof *self->pending);
         if (pending.append != NULL) {
-            pending.append->cb(pending.append, 0);
+            pending.append->cb(pending.append, status);
         } else {
-            finish_put(self, pending.put);
+            finish_put(self, pending.put, status);
         }
+    }
+}
+
+void libraft_io_written(struct libraft *self, uint64_t write_id)
+{
+    finish_writes(self, write_id, 0);
+}
+
+void libraft_io_failed(struct libraft *self)
+{
+    finish_writes(self, self->answers.last_write, RAFT_IOERR);
+
+    /* A leader takes its entries back without a call of truncate(), but raftsim
+     * knows a log only from its writes. Like all from now on, this one fails.
+     */
+    uint64_t last = libraft_version_last(self);
+    if (last < self->answers.end) {
+        io_truncate(&self->io, last + 1);
     }
 }
 

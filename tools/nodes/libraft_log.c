@@ -13,6 +13,11 @@ enum sim_entry_kind libraft_kind(unsigned short type)
                                  : SIM_ENTRY_INTERNAL;
 }
 
+static struct sim_position before_tail(const struct libraft *self)
+{
+    return self->lost_snapshot.index > 0 ? self->lost_snapshot : self->applied;
+}
+
 /* Appends a deep copy to `tail`; libraft's own log is not touched. */
 void libraft_log_append(struct libraft *self, const struct sim_entry *entry)
 {
@@ -25,7 +30,7 @@ void libraft_log_append(struct libraft *self, const struct sim_entry *entry)
 
 void libraft_log_truncate(struct libraft *self, uint64_t from)
 {
-    while (self->n_tail > 0 && self->applied.index + self->n_tail >= from) {
+    while (self->n_tail > 0 && before_tail(self).index + self->n_tail >= from) {
         free((void *)self->tail[--self->n_tail].data);
     }
 }
@@ -50,9 +55,10 @@ void libraft_log_apply(struct libraft *self, uint64_t until)
 
 uint64_t libraft_log_term(const struct libraft *self, uint64_t index)
 {
-    uint64_t behind = index - self->applied.index;
-    return index == self->applied.index ? self->applied.term
-           : index > self->applied.index && behind <= self->n_tail
+    struct sim_position base = before_tail(self);
+    uint64_t behind = index - base.index;
+    return index == base.index ? base.term
+           : index > base.index && behind <= self->n_tail
                ? self->tail[behind - 1].term
            : index == self->next_snapshot.position.index
                ? self->next_snapshot.position.term
