@@ -285,6 +285,10 @@ What differs from the disk in the end counts.
   $ verdict | unwrap | pick -o 'min_nodes|sim_answers_has_voted'
   sim_answers_has_voted
   [1]
+  $ change my_raft.c 's/^        campaign(raft);/if (raft->config.n_servers == 1) raft->role = LEADER; else &/'
+  $ verdict | unwrap | pick -o 'This run has one node|own step'
+  This run has one node
+  [1]
   $ cut='s/data, size);$/data, size > 40000 ? 40000 : size);/'
   $ change my_node.c "$cut"
   $ verdict | unwrap | pick -o 'max_command_[a-z]*'

@@ -106,6 +106,12 @@ static struct finding finding_of(const struct test *test,
     add_sentence(&example->text, program_is_type(test->type)
                                      ? topic->program_advice
                                      : topic->adapter_advice);
+
+    /* sim/library.h declares this for each of its adapters. */
+    if (!program_is_type(test->type) &&
+        (test->type->assumes & SIM_ASSUMES_OWN_APPLY_ORDER) == 0) {
+        add_sentence(&example->text, topic->own_step_advice);
+    }
     test_judge(test, &finding);
     return finding;
 }

@@ -110,9 +110,10 @@ const struct test_topic test_topics[] = {
      .note = "This run has one node.",
      .program_advice =
          "A program that is not meant to run alone declares min_nodes.",
-     .adapter_advice = "If its library blocks while it saves its vote, an "
-                       "adapter with its own step() must not let it lead until "
-                       "sim_answers_has_voted(); see 'raftsim help adapters'."},
+     .own_step_advice =
+         "If its library blocks while it saves its vote, an "
+         "adapter with its own step() must not let it lead until "
+         "sim_answers_has_voted(); see 'raftsim help adapters'."},
     {.name = "pre-vote",
      .about =
          "Followers are cut off and return, and must not disturb the leader.",

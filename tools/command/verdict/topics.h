@@ -83,6 +83,8 @@ struct test_topic {
     /* A further sentence for each kind of node, on what its author can do about
      * such a failure, or NULL. */
     const char *program_advice, *adapter_advice;
+    /* This is only for an adapter that is not built on sim/library.h. */
+    const char *own_step_advice;
 };
 
 /* Elsewhere, a `topic` is an index into this table. */
