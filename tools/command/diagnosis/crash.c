@@ -264,6 +264,42 @@ static void blame_no_node(struct diagnosis *diagnosis)
         "corrupted memory earlier; a build with -fsanitize=address shows where";
 }
 
+bool crash_is_fault(const struct child_end *end)
+{
+    return end->kind == CHILD_KILLED &&
+           (end->code == SIGABRT || end->code == SIGSEGV ||
+            end->code == SIGBUS || end->code == SIGFPE);
+}
+
+/* Returns whether the error names a source file of raftsim. The C library's
+ * allocator has assertions too, which a node can trip. */
+static bool is_own_assertion(const struct crash_record *record,
+                             const struct crash_report *report)
+{
+    if (report->first_line >= crash_record_n_lines(record)) {
+        return false;
+    }
+    const char *line = crash_record_line(record, report->first_line)->text;
+    return strstr(line, "Assertion") != NULL &&
+           (strstr(line, "sim/") != NULL || strstr(line, "tools/") != NULL);
+}
+
+static void blame_raftsim(struct diagnosis *diagnosis, bool is_assertion)
+{
+    if (is_assertion) {
+        diagnosis->headline = "raftsim fails an assertion of its own";
+        diagnosis->statement.location.text =
+            "This is a defect of raftsim, and not a finding about your Raft. "
+            "Please report it with this scenario and seed";
+    } else {
+        diagnosis->headline = "raftsim crashes in its own code";
+        diagnosis->statement.location.text =
+            "No node was running. This is a defect of raftsim, unless a node "
+            "has returned an invalid pointer or corrupted memory; a build with "
+            "-fsanitize=address shows that";
+    }
+}
+
 /* Returns only the statement and its caller, or nothing without a stack. */
 static struct diagnosis_location shown_briefly(struct diagnosis_memory *memory,
                                                struct diagnosis_location stack,
@@ -318,6 +354,8 @@ struct crash crash_read(const struct child_end *end)
         blame_node(diagnosis, &call,
                    report.action != NULL ? report.action : action_of(end),
                    stack);
+    } else if (crash_is_fault(end)) {
+        blame_raftsim(diagnosis, is_own_assertion(record, &report));
     } else {
         blame_no_node(diagnosis);
     }

@@ -252,7 +252,9 @@ void death_print(const struct artifact *artifact, const struct death *death,
             "with the failure:\n\n%s",
             artifact->last_steps);
     }
-    fprintf(out, "\n  The node %s%s: %s\n", death_verb(death),
+    fprintf(out, "\n  %s %s%s: %s\n",
+            death->is_of_raftsim ? "raftsim itself" : "The node",
+            death_verb(death),
             artifact->failure.type == FAILURE_DIED ? " again" : "", death->how);
     death_print_diagnosis(death, out);
     bool is_same_site =

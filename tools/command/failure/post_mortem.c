@@ -77,6 +77,7 @@ struct death death_read(const struct child_end *end)
     }
     bool is_in_node = call.function != SIM_FUNCTION_NONE ||
                       death.diagnosis.statement.location.n_frames > 0;
+    death.is_of_raftsim = !is_in_node && call.step > 0 && crash_is_fault(end);
     death.at = (struct sim_whereabouts){call.step, call.time_us,
                                         is_in_node ? call.node : SIM_NONE};
     return death;
@@ -96,7 +97,9 @@ const char *death_describe(const struct death *death,
     const struct sim_whereabouts *at = &death->at;
     const char *verb = death_verb(death);
     struct sim_text text = sim_text_in(message, DEATH_TEXT_SIZE);
-    if (at->node != SIM_NONE) {
+    if (death->is_of_raftsim) {
+        sim_text_put(&text, "raftsim itself crashed");
+    } else if (at->node != SIM_NONE) {
         sim_text_add(&text, "node %" PRIu32 " %s", at->node, verb);
     } else {
         sim_text_add(&text, "the node %s", verb);

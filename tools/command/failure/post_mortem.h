@@ -20,6 +20,7 @@ struct death {
     char how[FAILURE_KIND_SIZE];
     /* It was killed for its time, while an adapter went from step to step. */
     bool was_stepping;
+    bool is_of_raftsim; /* It crashed while no node's code ran. */
 
     /* The rest is zero unless the process was in a run of an adapter. */
     bool is_of_adapter;
