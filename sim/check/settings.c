@@ -75,6 +75,16 @@ uint64_t sim_settings_lease_us(const struct sim_node_options *options)
     return timeout_us / fast * slow + timeout_us % fast * slow / fast;
 }
 
+uint64_t sim_settings_longest_timeout_us(const struct sim_node_type *type,
+                                         const struct sim_node_options *options)
+{
+    if (type != NULL && (type->promises & SIM_PROMISES_TIMEOUTS) != 0) {
+        return options->election_timeout_max_us;
+    }
+    return sim_max(options->election_timeout_max_us,
+                   2 * options->election_timeout_min_us);
+}
+
 static void check_limit(struct sim_settings *settings, enum sim_check check,
                         uint32_t id, const char *what, uint64_t number,
                         const char *key, uint64_t limit)
@@ -98,7 +108,8 @@ static uint64_t payload_of(const struct sim_settings *settings,
     const struct sim_log_tree *tree = settings->checker->tree;
     uint64_t bytes = 0;
     sim_tip tip = sim_log_tree_ancestor(tree, node->tip, last);
-    for (uint64_t index = last; index >= first && tip != SIM_NO_TIP; index--) {
+    for (uint64_t index = last;
+         index >= first && index > 0 && tip != SIM_NO_TIP; index--) {
         struct sim_entry entry = sim_log_tree_entry(tree, tip);
         bytes += entry.kind == SIM_ENTRY_COMMAND ? entry.size : 0;
         tip = index > first ? sim_log_tree_parent(tree, tip) : SIM_NO_TIP;
@@ -143,7 +154,7 @@ static void check_new_voters(struct sim_settings *settings,
         const struct settings_peer *peer = &node->peers[id];
         bool is_near = peer->match_index >= peer->joined_index &&
                        node->now_us - peer->acknowledged_us <=
-                           2 * node->options->election_timeout_max_us;
+                           2 * settings__longest_timeout_us(settings, node);
         bool caught_up = sim_set_has(&node->members.learners, id) &&
                          (peer->has_acknowledged ? is_near : peer->is_opaque);
         if (is_first_violation(settings, !caught_up)) {
@@ -381,9 +392,7 @@ void sim_settings_step(struct sim_settings *settings,
         reset_peers(settings, node, &all, seen->before);
         node->timer_us = node->now_us;
     }
-    for (size_t i = 0;
-         i < seen->outputs->count && promises(settings, SIM_PROMISES_TIMEOUTS);
-         i++) {
+    for (size_t i = 0; i < seen->outputs->count; i++) {
         if (seen->outputs->items[i].kind == SIM_OUTPUT_TIMER) {
             settings__check_deadline(settings, seen,
                                      seen->outputs->items[i].timer.deadline_us);

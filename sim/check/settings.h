@@ -39,4 +39,11 @@ void sim_settings_step(struct sim_settings *settings,
 void sim_settings_send(struct sim_settings *settings, uint32_t from,
                        uint32_t to, const struct sim_message *message);
 
+/* Returns the longest election timeout that a node is held to. If its type does
+ * not promise the timeouts, it may take only the minimum, and add up to as much
+ * again (paper, 9.3). `type` may be NULL. */
+uint64_t
+sim_settings_longest_timeout_us(const struct sim_node_type *type,
+                                const struct sim_node_options *options);
+
 #endif

@@ -61,6 +61,8 @@ struct settings_node {
     uint64_t beat_us;     /* when a timer last made it send something */
     struct sim_set heard; /* nodes heard from; emptied once they are a quorum */
     uint64_t unheard_us;  /* time since `heard` was last a quorum */
+    /* without a promise of timeouts: its longest timer as a candidate */
+    uint64_t own_timeout_us;
     uint32_t transfer_to; /* target of this step's transfer, or SIM_NONE */
     struct settings_peer *peers; /* indexed by node */
 };
@@ -96,7 +98,13 @@ static inline bool is_first_violation(struct sim_settings *settings,
     return is_wrong && !settings->checker->violated;
 }
 
-/* Checks that the timer that a step sets to `deadline_us` is not too late. */
+/* Returns the longest election timeout that the node may have, by its settings
+ * and by the timers that it has set. */
+uint64_t settings__longest_timeout_us(const struct sim_settings *settings,
+                                      const struct settings_node *node);
+
+/* Checks that the timer that a step sets to `deadline_us` is not too late. If
+ * the node has not promised that, it only notes the timeout. */
 void settings__check_deadline(struct sim_settings *settings,
                               const struct sim_observation *seen,
                               uint64_t deadline_us);

@@ -2,14 +2,31 @@
  * and when a leader steps down. */
 
 #include "sim/base/numbers.h"
+#include "sim/check/settings.h"
 #include "sim/check/settings_internal.h"
+
+uint64_t settings__longest_timeout_us(const struct sim_settings *settings,
+                                      const struct settings_node *node)
+{
+    return sim_max(
+        sim_settings_longest_timeout_us(settings->type, node->options),
+        node->own_timeout_us);
+}
 
 /* Allows a node of lower priority two of the shortest timeouts more. */
 void settings__check_deadline(struct sim_settings *settings,
                               const struct sim_observation *seen,
                               uint64_t deadline_us)
 {
-    const struct settings_node *node = &settings->nodes[seen->node];
+    struct settings_node *node = &settings->nodes[seen->node];
+    if (!promises(settings, SIM_PROMISES_TIMEOUTS)) {
+        if (seen->after->role == SIM_CANDIDATE && deadline_us > node->now_us) {
+            node->own_timeout_us =
+                sim_max(node->own_timeout_us, deadline_us - node->now_us);
+        }
+        return;
+    }
+
     const struct sim_node_options *options = node->options;
     bool leads = seen->after->role == SIM_LEADER;
     uint64_t most_us = leads ? options->heartbeat_interval_us
@@ -102,15 +119,14 @@ static void check_quorum(struct sim_settings *settings, uint32_t id)
         node->heard = (struct sim_set){{0}};
         node->unheard_us = 0;
     }
-    if (is_first_violation(settings,
-                           node->unheard_us >
-                               3 * options->election_timeout_max_us)) {
+    uint64_t timeout_us = settings__longest_timeout_us(settings, node);
+    if (is_first_violation(settings, node->unheard_us > 3 * timeout_us)) {
         sim_show_tally(settings->evidence, "answered it", &node->heard,
                        &node->members);
         sim_show_duration(settings->evidence, "no majority for",
                           node->unheard_us);
         sim_show_duration(settings->evidence, "longest election timeout",
-                          options->election_timeout_max_us);
+                          timeout_us);
         checker__violate(settings->checker, SIM_CHECK_QUORUM_NOT_CHECKED, id,
                          SIM_NONE,
                          "node %u still leads after it has not heard from a "
@@ -129,8 +145,15 @@ static void check_stepping_down(struct sim_settings *settings,
     const struct settings_node *node = &settings->nodes[id];
     uint64_t waited_us =
         node->write_id > node->written_id ? node->now_us - node->disk_us : 0;
-    bool hangs = waited_us >=
-                 HUNG_DISK_TIMEOUTS * node->options->election_timeout_max_us;
+
+    /* If the node has not promised its timeouts, it may count by either end. */
+    uint64_t longest_us = settings__longest_timeout_us(settings, node);
+    uint64_t shortest_us = promises(settings, SIM_PROMISES_TIMEOUTS)
+                               ? longest_us
+                               : node->options->election_timeout_min_us;
+    bool hangs = waited_us >= HUNG_DISK_TIMEOUTS * longest_us;
+    bool works = waited_us < HUNG_DISK_TIMEOUTS * shortest_us;
+
     struct sim_set others =
         sim_set_without(&node->members.voters, &node->members.witnesses);
     struct sim_set responders = {{0}};
@@ -148,7 +171,7 @@ static void check_stepping_down(struct sim_settings *settings,
             sim_show_duration(settings->evidence, "no finished write for",
                               waited_us);
             sim_show_duration(settings->evidence, "longest election timeout",
-                              node->options->election_timeout_max_us);
+                              longest_us);
             checker__violate(
                 settings->checker, SIM_CHECK_LEADS_WITHOUT_DISK, id, SIM_NONE,
                 "node %u still leads after its disk has finished no write for "
@@ -156,7 +179,7 @@ static void check_stepping_down(struct sim_settings *settings,
                 id, sim_duration(waited_us).text);
         }
     } else if (is_first_violation(
-                   settings, !hangs && sim_set_has(&node->members.voters, id) &&
+                   settings, works && sim_set_has(&node->members.voters, id) &&
                                  sim_configuration_is_quorum(&node->members,
                                                              &responders))) {
         sim_show_tally(settings->evidence, "answered it", &responders,
