@@ -16,6 +16,7 @@ units += {'sim_world': files(
   'test_observers.c',
   'test_packets.c',
   'test_store.c',
+  'test_wrong_outputs.c',
 )}
 
 slow_units += {'sim_world': [
