@@ -71,6 +71,7 @@ struct sim_blame {
     /* With `rule`: the kind of the message that breaks it, or else the name
      * from sim_show_way(), which may be NULL. */
     const char *way;
+    char doubt[320]; /* Why the adapter may be the cause, or ""; doubts.h. */
 
     /* The suspects. The first whose source statement is found is blamed. */
     struct sim_state_change changes[SIM_BLAME_MAX_CHANGES];

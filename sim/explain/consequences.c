@@ -79,6 +79,9 @@ static const struct {
 
     {"leader_replicates", ELECTIONS | LOGS},
     {"names_previous", LOGS},
+    {"names_own_entry", LOGS},
+    /* The node may really have another log than it has saved. */
+    {"names_last_entry", LOGS},
     {"acknowledges_match", COMMITS},
     {"witness_follows", BIT(SIM_COMMITTED_ON_QUORUM) | SERVICE},
     {"durable_first", ANYTHING},

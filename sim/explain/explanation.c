@@ -3,6 +3,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "sim/configuration.h"
 #include "sim/explain/explanation.h"
 #include "sim/explain/internal.h"
 #include "sim/history/linearizability.h"
@@ -428,6 +429,26 @@ static void add_last_step(struct why_walk *walk)
     }
 }
 
+/* Adds a misstated request that is the last message to a running node. It can
+ * prolong a stall, although that node changes nothing for it. */
+static void add_misstated_request(struct why_walk *walk)
+{
+    const struct sim_recorder *rec = walk->rec;
+    struct sim_set receivers = {{0}};
+    for (uint32_t i = (uint32_t)rec->n_messages; i-- > 0;) {
+        const struct rec_message *sent = &rec->messages[i];
+        if (sent->arrived == REC_NONE || sim_set_has(&receivers, sent->to)) {
+            continue;
+        }
+        if (sim_rules_is_misstated(rec, sent) &&
+            sim_rec_get(rec, rec->latest[sent->to])->kind == REC_STEP) {
+            why__depend_on_message(walk, 1, i);
+            return;
+        }
+        sim_set_add(&receivers, sent->to);
+    }
+}
+
 static void walk_back(struct why_walk *walk,
                       const struct sim_violation *violation,
                       const struct sim_evidence *evidence)
@@ -437,6 +458,9 @@ static void walk_back(struct why_walk *walk,
             violation->n_nodes > 0 ? violation->nodes[0] : SIM_NONE;
         walk->violation = violation;
         why__find_roots(walk, violation, evidence);
+        if (violation->property == SIM_PROGRESS) {
+            add_misstated_request(walk);
+        }
     } else {
         add_last_step(walk);
     }

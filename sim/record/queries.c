@@ -338,6 +338,9 @@ struct sim_position sim_rec_last_committed(const struct sim_recorder *rec,
 bool sim_rec_has_entry(const struct sim_recorder *rec, sim_tip tip,
                        struct sim_position position)
 {
+    if (position.index == 0) { /* A placeholder there may have any term. */
+        return true;
+    }
     sim_tip own = sim_log_tree_ancestor(rec->tree, tip, position.index);
     return own != SIM_NO_TIP &&
            sim_log_tree_position(rec->tree, own).term == position.term;

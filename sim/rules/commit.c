@@ -190,6 +190,23 @@ static bool commits_by_minority(const struct rule_step *s)
     return true;
 }
 
+/* Returns whether every voter has acknowledged what the leader commits. No
+ * later leader can lack that, whatever its term (paper, 5.4.2). */
+static bool is_on_all_voters(const struct rule_step *s)
+{
+    const struct sim_configuration *members =
+        sim_rec_members_before(s->rec, s->record);
+    if (members == NULL) {
+        return false;
+    }
+    struct sim_set voters =
+        sim_set_union(&members->voters, &members->old_voters);
+    struct sim_set holders =
+        sim_rec_acknowledged(s->rec, s->record, s->after->commit_index);
+    struct sim_set missing = sim_set_without(&voters, &holders);
+    return sim_set_is_empty(&missing);
+}
+
 static bool commits_old_term(const struct rule_step *s)
 {
     if (!raises_commit(s) || !sim_rec_leads(s->rec, s->record)) {
@@ -197,7 +214,7 @@ static bool commits_old_term(const struct rule_step *s)
     }
     uint64_t term = sim_rec_last_committed(s->rec, s->record).term;
     return term != s->after->hard_state.term && !applies_late(s) &&
-           !repeats_commit(s) &&
+           !repeats_commit(s) && !is_on_all_voters(s) &&
            rules__report(s->how, ", though it leads term %" PRIu64,
                          s->after->hard_state.term) &&
            sim_show_entry(s->evidence, "it commits",
@@ -382,7 +399,8 @@ static const struct sim_rule rules[] = {
      "A server that receives a snapshot keeps its log only if the log has the "
      "snapshot's last entry, with the same index and term (dissertation, 5.3).",
      .fault = "keeps a log that conflicts with a snapshot",
-     .step = installs_by_index, .off_with = SIM_OFF_NO_MESSAGE_READ},
+     .step = installs_by_index, .trusts_position = true,
+     .off_with = SIM_OFF_NO_MESSAGE_READ},
     {"snapshot_never_falls", SIM_SAFETY, REC_FACT_SNAPSHOT,
      "A snapshot replaces only one with a smaller index (paper, Figure 13).",
      .fault = "goes back to an older snapshot", .refused = snapshot_falls},
@@ -395,7 +413,8 @@ static const struct sim_rule rules[] = {
      "A follower sets its commit index to the leader's, but not beyond the "
      "last entry that the leader's request covers (paper, Figure 2).",
      .fault = "commits more than the leader's request covers",
-     .step = commits_beyond_request, .by_states = rules__commits_without_leader,
+     .step = commits_beyond_request, .trusts_position = true,
+     .by_states = rules__commits_without_leader,
      .off_with = SIM_OFF_LATE_COMMITS},
     {"majority_commits", SIM_SAFETY, REC_FACT_COMMIT,
      "A leader commits an entry once it is stored on a majority of the voters "

@@ -70,6 +70,20 @@ static bool has_voted_for_sender(const struct rule_step *s)
            s->before->hard_state.vote == s->input->from;
 }
 
+/* Returns for how long the node has to heed a leader. Unless it has promised
+ * its timeouts or leases rely on them, its shortest one is only known to
+ * outlast a heartbeat. */
+static uint64_t heeding_time_us(const struct rule_step *s)
+{
+    const struct sim_node_type *type = s->machine->type;
+    const struct sim_node_options *options = s->r->options;
+    bool has_leases =
+        options->lease_reads && (type->features & SIM_FEATURE_LEASES) != 0;
+    return has_leases || (type->promises & SIM_PROMISES_TIMEOUTS) != 0
+               ? options->election_timeout_min_us
+               : options->heartbeat_interval_us;
+}
+
 /* Returns whether the node grants a vote too soon after hearing a leader. */
 static bool ignores_leader(const struct rule_step *s)
 {
@@ -85,7 +99,7 @@ static bool ignores_leader(const struct rule_step *s)
         return false;
     }
     uint64_t since_us = since_leader_us(s->rec, s->record);
-    return since_us < options->election_timeout_min_us &&
+    return since_us < heeding_time_us(s) &&
            rules__report(
                s->how,
                ", and grants the %s, though it heard from a leader %s "
@@ -260,7 +274,8 @@ static const struct sim_rule rules[] = {
      "A server denies a pre-vote, like a vote, if its own log is more "
      "up-to-date than the candidate's (dissertation, 9.6).",
      .fault = "grants a pre-vote to an older log",
-     .step = pre_votes_for_older_log, .off_with = SIM_OFF_NO_MESSAGE_READ},
+     .step = pre_votes_for_older_log, .trusts_position = true,
+     .off_with = SIM_OFF_NO_MESSAGE_READ},
     {"timer_runs_on", SIM_AVAILABILITY, REC_FACT_VIOLATION,
      "A follower's election timeout starts again only when it hears from the "
      "current leader or grants a vote (paper, Figure 2).",

@@ -4,6 +4,7 @@
 #ifndef SIM_RULES_INTERNAL_H
 #define SIM_RULES_INTERNAL_H
 
+#include "sim/check/settings.h"
 #include "sim/record/phrases.h"
 #include "sim/rules/rules.h"
 
@@ -56,6 +57,12 @@ static inline bool rules__receives(const struct rule_step *s,
     return s->input != NULL && s->input->message.kind == kind;
 }
 
+/* Returns the longest election timeout of a node whose settings are known. */
+static inline uint64_t rules__longest_timeout_us(const struct rule_step *s)
+{
+    return sim_settings_longest_timeout_us(s->machine->type, s->r->options);
+}
+
 /* Returns whether the step sends a positive response of this kind. */
 bool rules__grants(const struct rule_step *s, enum sim_message_kind kind);
 
@@ -72,6 +79,13 @@ bool rules__lacks_vote(const struct rule_message *m);
 
 /* Appends ", though its disk has term 3 and no vote" to `how`. Returns true. */
 bool rules__report_disk(const struct rule_message *m);
+
+/* --- positions.c --------------------------------------------------------- */
+
+/* A request for votes names another last entry than its sender's. */
+bool rules__misstates_last(const struct rule_message *m);
+/* A leader's request names an entry that its own log does not have. */
+bool rules__misstates_entry(const struct rule_message *m);
 
 /* --- states.c ------------------------------------------------------------ */
 

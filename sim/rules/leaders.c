@@ -20,8 +20,7 @@ static bool is_leader_input(const struct rule_step *s,
 
 static uint64_t grace_period_us(const struct rule_step *s)
 {
-    const struct sim_node_options *options = s->r->options;
-    return options->election_timeout_max_us + options->heartbeat_interval_us;
+    return rules__longest_timeout_us(s) + s->r->options->heartbeat_interval_us;
 }
 
 static bool leads_term(const struct sim_recorder *rec, uint32_t record,
@@ -105,7 +104,7 @@ static bool defers_too_long(const struct rule_step *s, bool after_transfer)
                          : "nothing else is under way") &&
            sim_show_duration(s->evidence, "requests put off for", since_us) &&
            sim_show_duration(s->evidence, "longest election timeout",
-                             s->r->options->election_timeout_max_us) &&
+                             rules__longest_timeout_us(s)) &&
            sim_show_text(s->evidence, "it puts off",
                          s->r->input == SIM_INPUT_SESSION ? "new sessions"
                                                           : commands);
@@ -191,7 +190,7 @@ static bool report_lost_quorum(const struct rule_step *s,
     }
     return rules__report(s->how, ")") &&
            sim_show_duration(s->evidence, "longest election timeout",
-                             s->r->options->election_timeout_max_us);
+                             rules__longest_timeout_us(s));
 }
 
 /* Returns whether two timers in a row found no majority. An answer right after

@@ -398,25 +398,26 @@ static const struct sim_rule rules[] = {
      "A follower rejects new entries if its log has no entry at the preceding "
      "index with the term that the leader names (paper, 5.3).",
      .fault = "accepts a request that does not fit its log",
-     .step = skips_consistency_check, .is_exempt = may_save_late,
-     .off_with = SIM_OFF_NO_MESSAGE_READ},
+     .step = skips_consistency_check, .trusts_position = true,
+     .is_exempt = may_save_late, .off_with = SIM_OFF_NO_MESSAGE_READ},
     {"conflict_is_deleted", SIM_SAFETY, REC_FACT_LOG,
      "A follower deletes an entry that conflicts with a new one, and all that "
      "follow it, and appends the entries that it lacks (paper, Figure 2).",
      .fault = "does not take over the leader's entries",
      .is_exempt = may_save_late, .step = keeps_conflict,
-     .by_states = rules__keeps_other_entry},
+     .trusts_position = true, .by_states = rules__keeps_other_entry},
     {"appends_what_is_sent", SIM_SAFETY, REC_FACT_LOG,
      "A follower appends the entries of a request that its log does not have, "
      "each at its own index (paper, Figure 2).",
      .fault = "appends more than it was sent", .is_exempt = may_save_late,
-     .step = appends_beyond_request, .by_states = rules__appends_as_follower,
+     .step = appends_beyond_request, .trusts_position = true,
+     .by_states = rules__appends_as_follower,
      .off_with = SIM_OFF_NO_MESSAGE_READ},
     {"no_match_is_deleted", SIM_SAFETY, REC_FACT_LOG,
      "A follower deletes entries only if one of them conflicts with a new one "
      "(paper, Figure 2).",
      .fault = "deletes entries that do not conflict", .step = deletes_match,
-     .by_states = rules__deletes_leaders_entry,
+     .trusts_position = true, .by_states = rules__deletes_leaders_entry,
      .is_exempt = undoes_failed_write},
     {"committed_stays", SIM_SAFETY, REC_FACT_LOG,
      "A committed entry stays in the log, or in a snapshot that replaces it "

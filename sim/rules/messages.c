@@ -316,7 +316,7 @@ static bool repeats_request(const struct rule_step *s, uint32_t number)
         }
         uint64_t since_us =
             s->r->local_us - sim_rec_get(rec, sent->made)->local_us;
-        if (since_us <= 4 * s->r->options->election_timeout_max_us) {
+        if (since_us <= 4 * rules__longest_timeout_us(s)) {
             continue;
         }
         if (granted + rejected < MIN_RESPONSES) {
@@ -374,6 +374,12 @@ static const struct sim_rule rules[] = {
      "carries (paper, Figure 2).",
      .fault = "names the wrong previous entry", .message = names_wrong_previous,
      .off_with = SIM_OFF_NO_MESSAGE_READ},
+    {"names_own_entry", SIM_SAFETY, REC_FACT_MESSAGE,
+     "The index and the term in a leader's request are those of an entry in "
+     "its own log (paper, Figures 2 and 13).",
+     .fault = "names an entry that its log does not have",
+     .message = rules__misstates_entry, .checks_position = true,
+     .off_with = SIM_OFF_NO_MESSAGE_READ},
     {"witness_follows", SIM_AVAILABILITY, REC_FACT_MESSAGE,
      "A witness has no commands to pass on, so a leader sends it only entries "
      "that a voter with the whole log has stored: else they could be lost "
@@ -391,6 +397,12 @@ static const struct sim_rule rules[] = {
      "answers (paper, Figure 2).",
      .fault = "relies on what is not on its disk yet",
      .message = leaves_too_early, .off_with = SIM_OFF_NO_MESSAGE_READ},
+    {"names_last_entry", SIM_SAFETY, REC_FACT_MESSAGE,
+     "A request for votes has the index and the term of the candidate's last "
+     "entry (paper, Figure 2).",
+     .fault = "misstates its last entry in a request for votes",
+     .message = rules__misstates_last, .checks_position = true,
+     .off_with = SIM_OFF_NO_MESSAGE_READ},
     {"acknowledges_match", SIM_SAFETY, REC_FACT_MESSAGE,
      "A follower acknowledges only entries that its log shares with the "
      "leader's: those covered by a request that passed the consistency check "

@@ -474,7 +474,7 @@ static bool never_answers(const struct rule_step *s)
     }
     uint32_t last = s->rec->latest[s->r->node];
     return sim_rec_get(s->rec, last)->local_us >=
-               s->r->local_us + 4 * options->election_timeout_max_us &&
+               s->r->local_us + 4 * rules__longest_timeout_us(s) &&
            sim_rec_crash_between(s->rec, s->r->node, s->record, last) ==
                REC_NONE &&
            was_answerable(s->rec, s->record, last) &&
@@ -483,7 +483,7 @@ static bool never_answers(const struct rule_step *s)
                              sim_rec_get(s->rec, last)->local_us -
                                  s->r->local_us) &&
            sim_show_duration(s->evidence, "longest election timeout",
-                             options->election_timeout_max_us);
+                             rules__longest_timeout_us(s));
 }
 
 /* A fast filter: false if the step cannot break a safety rule of this file. */

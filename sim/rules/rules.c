@@ -98,8 +98,11 @@ static inline bool breaks_in_step(const struct sim_rule *rule,
     if (rule->is_exempt != NULL && rule->is_exempt(s)) {
         return false;
     }
-    return (rule->step != NULL && rule->step(s)) ||
-           (s->is_indirect && rule->by_states != NULL && rule->by_states(s));
+    if (rule->step != NULL && rule->step(s)) {
+        return !rule->trusts_position ||
+               !sim_rules_is_misstated(s->rec, s->input);
+    }
+    return s->is_indirect && rule->by_states != NULL && rule->by_states(s);
 }
 
 static bool is_broken(const struct sim_rule *rule, const struct rule_step *s)

@@ -68,6 +68,10 @@ struct sim_rule {
     /* Whether keeping the rule takes a save, so that a step is excused if a
      * save or an allocation fails in it. */
     bool needs_save;
+    /* The rule compares the position in a request with the sender's log. */
+    bool checks_position;
+    /* It judges a receiver by that position, so it needs a true one. */
+    bool trusts_position;
 };
 
 struct sim_rule_group {
@@ -120,6 +124,11 @@ size_t sim_rules_find_violations(const struct sim_recorder *rec,
                                  bool safety_only,
                                  struct sim_rule_violation *violations,
                                  size_t capacity);
+
+/* Returns whether `sent`, which may be NULL, is a request that names a position
+ * which does not fit the log of its sender. */
+bool sim_rules_is_misstated(const struct sim_recorder *rec,
+                            const struct rec_message *sent);
 
 /* Returns whether a follower stored the entries of the append_request `sent`
  * where it says, while the leader has the same entries at other indexes. */

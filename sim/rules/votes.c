@@ -33,6 +33,23 @@ static bool term_falls(const struct rule_step *s)
            sim_show_term(s->evidence, "it was in", was);
 }
 
+/* Returns whether the node may believe that a leader exists (paper, 6). A newer
+ * term makes it forget which node that is, but need not end that belief. Its
+ * own campaign does. */
+static bool may_believe_in_leader(const struct rule_step *s)
+{
+    SIM_REC_FOR_EACH_BACK (at, s->rec, s->r->before) {
+        const struct rec_record *r = sim_rec_get(s->rec, at);
+        if (r->view.role == SIM_LEADER || r->view.leader != SIM_NONE) {
+            return true;
+        }
+        if (r->kind != REC_STEP || r->view.role != SIM_FOLLOWER) {
+            break;
+        }
+    }
+    return false;
+}
+
 /* Returns whether the node may ignore a candidate, because it leads or hears a
  * leader (dissertation, 4.2.3), or may have made a promise for leases. */
 static bool may_ignore_candidates(const struct rule_step *s)
@@ -40,9 +57,8 @@ static bool may_ignore_candidates(const struct rule_step *s)
     const struct sim_node_options *options = s->r->options;
     bool never = options != NULL && !options->check_quorum &&
                  (s->machine->type->features & SIM_FEATURE_CHECK_QUORUM) != 0;
-    return !never &&
-           (s->before->role == SIM_LEADER || s->before->leader != SIM_NONE ||
-            options == NULL || options->lease_reads);
+    return !never && (options == NULL || options->lease_reads ||
+                      may_believe_in_leader(s));
 }
 
 /* Returns whether the message makes the node adopt its newer term. A pre-vote
@@ -452,7 +468,8 @@ static const struct sim_rule rules[] = {
      "candidate's: if it ends with a later term, or with the same term and is "
      "longer (paper, 5.4.1).",
      .fault = "votes for a candidate with an older log",
-     .step = votes_for_older_log, .by_states = rules__elects_older_log},
+     .step = votes_for_older_log, .trusts_position = true,
+     .by_states = rules__elects_older_log},
     {"told_by_leader", SIM_SAFETY, REC_FACT_ROLE,
      "A candidate asks voters to forget the leader that they hear only if its "
      "leader told it to campaign (dissertation, 3.10 and 4.2.3).",

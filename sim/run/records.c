@@ -6,6 +6,7 @@
 #include "sim/check/checks.h"
 #include "sim/explain/cause_text.h"
 #include "sim/explain/columns.h"
+#include "sim/explain/doubts.h"
 #include "sim/explain/evidence_json.h"
 #include "sim/record/queries.h"
 #include "sim/rules/rules.h"
@@ -98,6 +99,7 @@ void sim_simulation_blame(const struct sim_simulation *simulation,
                            sim_checker_evidence(simulation->cluster->checker),
                            simulation->clients, blame);
     }
+    sim_why_doubt(simulation->cluster->recorder, story, blame);
     if (result->violated && result->violation.property == SIM_PROGRESS) {
         struct sim_symptom symptom;
         struct sim_diagnosis causes;

@@ -40,6 +40,7 @@ A step breaks at most one rule, so the explanation may name one that the same ch
   logs_what_is_asked: [1] UNSAFE "logs_what_is_asked"
   leader_replicates: [1] UNSAFE "leader_replicates"
   names_previous: [1] UNSAFE "names_previous"
+  names_last_entry: [1] UNSAFE "names_last_entry"
   durable_first: [1] UNSAFE "durable_first"
   acknowledges_match: [1] UNSAFE "durable_first"
   term_never_falls: [1] UNSAFE "term_never_falls"

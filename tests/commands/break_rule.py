@@ -32,6 +32,7 @@ CASES = {
         'if self.next and self.role != "candidate":\n            return'),
     "names_previous": ("prev_term=self.term_at(i), prev_index=i,",
                        "prev_term=self.term_at(i - 1), prev_index=max(i - 1, 0),"),
+    "names_last_entry": ("last_term=self.term_at(last)", "last_term=self.term"),
     "durable_first": ('"vote": self.vote, **', '"vote": 0, **'),
     "acknowledges_match": ("before + len(entries) if",
                            "max(before + len(entries), len(self.log)) if"),
@@ -54,6 +55,7 @@ REASONS = {
     "raftsim stores its log, as its answers show it, before anything is applied.": [
         "log_as_written", "applies_durable"],
     "The state machine and its sessions are raftsim's.": ["sessions_are_replicated"],
+    "Its followers reject such a request, so it only stalls.": ["names_own_entry"],
     "It has no snapshots.": [
         "snapshot_by_term", "snapshot_never_falls", "begins_with_snapshot",
         "snapshot_of_applied", "snapshot_is_replay", "snapshot_replaces_log"],

@@ -185,7 +185,7 @@ The lines of causes, without the numbers that depend on the swarms.
   $ unwrap <out | pick -o 'The node does not declare [^.]*|Not tested: [^.]*|[0-9]+ of [0-9]+ rules are off|PASSED.*'
   The node does not declare snapshots, members, witnesses, transfer, reads, sessions, pre_vote, check_quorum, leases, priorities, joint, back_pressure, failed_allocations
   Not tested: its reads, its answers to clients and its state machine
-  4 of 59 rules are off
+  4 of 61 rules are off
   PASSED: 66 runs
 
 ## Rafts of another make pass (all)
@@ -215,8 +215,8 @@ This Raft declares transfers, and refuses each.
   $ for variant in '' opaque; do
   >   check --node "$python ../tests/nodes/complete.py $variant" --runs 1 | unwrap | pick -o '[0-9]+ of [0-9]+ rules are off'
   > done
-  6 of 59 rules are off
-  27 of 59 rules are off
+  6 of 61 rules are off
+  29 of 61 rules are off
   [1]
 
 ## What a node hides is named (all)

@@ -123,6 +123,24 @@ static bool covers_in_format_1(const struct identity *known,
              !finding->example.diagnosis.is_untraced));
 }
 
+/* No rule about the position in a request existed for such an entry. It blames
+ * the receiver for a wrong one, or no step at all. */
+static bool covers_wrong_position(const struct baseline_entry *entry,
+                                  const struct finding *finding)
+{
+    const struct sim_rule *rule =
+        sim_rule_named(finding->identity.parts[IDENTITY_RULE]);
+    const struct sim_rule *former =
+        sim_rule_named(entry->identity.parts[IDENTITY_RULE]);
+    if (rule == NULL || !rule->checks_position ||
+        identity_has(&entry->identity, IDENTITY_CRASH)) {
+        return false;
+    }
+    return (former == NULL || former->trusts_position) &&
+           (finding->result == TEST_DEVIATES ||
+            find_check(entry, finding) != NULL);
+}
+
 /* Such an entry stands for every harm of its cause, unless it has none. */
 static bool has_any_check(const struct baseline_entry *entry)
 {
@@ -185,7 +203,8 @@ bool baseline_covers(const struct baseline_entry *entry,
         return true;
     }
     if (entry->is_of_format_1) {
-        return covers_in_format_1(&entry->identity, finding);
+        return covers_in_format_1(&entry->identity, finding) ||
+               covers_wrong_position(entry, finding);
     }
     return identity_compare(&entry->identity, &finding->identity) == 0 ||
            identity_compare(&entry->identity, &finding->former_identity) == 0;

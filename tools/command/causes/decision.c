@@ -3,6 +3,7 @@
 #include <assert.h>
 #include <stddef.h>
 
+#include "sim/rules/rules.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/failure/failed_run.h"
 #include "tools/command/failure/failure.h"
@@ -69,6 +70,14 @@ static void set_standing(struct finding *finding,
         counts && !finding->is_allowed && standing != STANDING_OPEN;
 }
 
+/* Returns whether the baseline was written before the rule existed. */
+static bool predates_rule(const struct criteria *criteria, const char *name)
+{
+    const struct sim_rule *rule = sim_rule_named(name);
+    return has_baseline(criteria) && criteria->baseline->version == 1 &&
+           rule != NULL && rule->checks_position;
+}
+
 void decision_judge(const struct findings *findings, struct finding *finding,
                     const struct criteria *criteria)
 {
@@ -83,7 +92,7 @@ void decision_judge(const struct findings *findings, struct finding *finding,
     for (size_t i = 0; i < finding->broken_rules.count; i++) {
         const char *rule = finding->broken_rules.items[i];
         if (!is_identical && !criteria->accepts_all &&
-            !strvec_has(old_rules, rule)) {
+            !strvec_has(old_rules, rule) && !predates_rule(criteria, rule)) {
             strvec_add(&finding->new_rules, "%s", rule);
         }
     }

@@ -5,6 +5,7 @@
 #include "sim/base/memory.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/internal.h"
+#include "tools/command/load/node.h"
 
 /* A reply may wait for the disk during so many steps of the run. */
 #define ANSWER_DELAY_STEPS 16u
@@ -64,6 +65,11 @@ static struct diagnosis trace_blame(const struct sim_scenario *scenario,
     tracing_free(&trace);
     diagnosis__add_notes(&diagnosis, options->simulation.node_type,
                          &outcome->result);
+    if (outcome->blame.doubt[0] != '\0' && options->node != NULL &&
+        !node_is_builtin(options->node)) {
+        diagnosis.doubt =
+            diagnosis__copy(&diagnosis.memory, outcome->blame.doubt);
+    }
     diagnosis__find_in_adapter(&diagnosis, scenario, options, outcome);
     diagnosis__qualify_statement(&diagnosis, &outcome->blame);
     diagnosis__warn_of_edits(&diagnosis, options->node);
@@ -135,6 +141,7 @@ static struct sim_blame blame_answer(struct sim_blame blame)
         .stuck_since_us = blame.stuck_since_us,
         .summary = *summary};
     memcpy(answer.trace_from, blame.trace_from, sizeof blame.trace_from);
+    memcpy(answer.doubt, blame.doubt, sizeof blame.doubt);
     return answer;
 }
 

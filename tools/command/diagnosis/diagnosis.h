@@ -101,6 +101,8 @@ struct diagnosis {
     const char *message;
     const char *input, *way; /* As in struct sim_blame. */
     struct diagnosis_statement statement;
+    /* Sentences on why the adapter may be the cause instead, or NULL. */
+    const char *doubt;
     const char *hint; /* A sentence on how to get the right line, or NULL. */
     /* A sentence on the static variables that nodes share, or NULL. */
     const char *shared;

@@ -147,6 +147,7 @@ void diagnosis_put(struct sim_json_writer *json,
     json_put_if_any(json, "way", diagnosis->way);
     json_put_if_true(json, "untraced", diagnosis->is_untraced);
     json_put_if_any(json, "shared", diagnosis->shared);
+    json_put_if_any(json, "doubt", diagnosis->doubt);
     json_put_if_any(json, "hint", diagnosis->hint);
     if (diagnosis->node != SIM_NONE ||
         diagnosis->statement.location.text != NULL) {
@@ -330,6 +331,7 @@ struct diagnosis diagnosis_read(const cJSON *object)
     diagnosis.way = diagnosis__copy(memory, json_text(object, "way"));
     diagnosis.is_untraced = cJSON_IsTrue(json_member(object, "untraced"));
     diagnosis.shared = diagnosis__copy(memory, json_text(object, "shared"));
+    diagnosis.doubt = diagnosis__copy(memory, json_text(object, "doubt"));
     diagnosis.hint = diagnosis__copy(memory, json_text(object, "hint"));
     diagnosis.statement =
         read_statement(memory, json_member(object, "statement"));

@@ -4,6 +4,7 @@ command_sources += files(
   'crash_report.c',
   'diagnosis.c',
   'json.c',
+  'loaded_log.c',
   'notes.c',
   'printed.c',
   'renames.c',

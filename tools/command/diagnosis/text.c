@@ -67,6 +67,9 @@ void diagnosis_print_cause(const struct diagnosis *diagnosis, unsigned indent,
 void diagnosis_print_statement(const struct diagnosis *diagnosis, FILE *out)
 {
     const struct diagnosis_statement *statement = &diagnosis->statement;
+    if (diagnosis->doubt != NULL) {
+        terminal_wrap(out, diagnosis->doubt, INDENT, terminal_width(out));
+    }
     print_location("", &statement->location, true, out);
     print_location("", &statement->preemption, true, out);
     print_location("", &statement->earlier, false, out);

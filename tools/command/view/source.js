@@ -34,6 +34,7 @@ import { make } from "view/dom";
  *   apply, or the return before a response; `reply` is where a reply that it miscounted was made;
  *   `write` and `read` are where a change that a restart lost went to disk, and was read back.
  *   `harm` is where the node relied on its mistake. A `symptom` may only show the harm of one.
+ * @property {string} [doubt] Why the adapter may be the cause.
  * @property {string} [hint] How to get a line that is missing.
  * @property {Thread[]} [threads] What the nodes' threads were doing at the end.
  * @property {{node: number, program?: number, ends_at_finding?: boolean, lines: string[],
@@ -125,14 +126,15 @@ function groupsOf(suspects) {
  */
 export function statementOf(diagnosis) {
   const statement = diagnosis?.statement;
+  const doubt = diagnosis?.doubt === undefined ? "" : make("p", diagnosis.doubt);
   if (statement === undefined) {
-    return "";
+    return doubt;
   }
   const { what, symptom, earlier, decision, harm, reply, write, read } = statement;
   const others = [earlier, decision, harm, reply, reply?.decision, write, read].flatMap(
     (location) => location === undefined ? [] : [locationOf(location.text, location, "related")]);
   const look = symptom || what === "answer" ? "related" : "guilty";
-  return make("div", locationOf(statement.text, statement, look), ...others,
+  return make("div", doubt, locationOf(statement.text, statement, look), ...others,
     diagnosis?.hint === undefined ? "" : make("p", diagnosis.hint));
 }
 

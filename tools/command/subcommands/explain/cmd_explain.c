@@ -284,7 +284,7 @@ static void print_code_diagnosis(const struct explanation *explanation,
     const struct diagnosis *diagnosis = &explanation->diagnosis;
     bool all = explanation->all;
     if (diagnosis->statement.location.text != NULL || diagnosis->hint != NULL ||
-        diagnosis->shared != NULL) {
+        diagnosis->shared != NULL || diagnosis->doubt != NULL) {
         print_heading("In the source", out);
         diagnosis_print_statement(diagnosis, out);
         diagnosis_print_shared(diagnosis, out);

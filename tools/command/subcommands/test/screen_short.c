@@ -114,7 +114,10 @@ static void print_briefly(const struct screen *screen,
         terminal_wrap(out, cause->example.text, INDENT, terminal_width(out));
         known_print_standing(cause, INDENT, out);
     }
-    if (location != NULL) {
+    if (example->diagnosis.doubt != NULL) {
+        terminal_wrap(out, example->diagnosis.doubt, INDENT,
+                      terminal_width(out));
+    } else if (location != NULL) {
         const struct diagnosis_frame *frame = location->frames;
         fprintf(out, "%*s%s %s%s%s\n", INDENT, "",
                 label_of(&example->diagnosis.statement), frame->file,

@@ -1,0 +1,113 @@
+What the paper allows breaks no rule, and the nearest defect still does. Each Raft is the example with a few changes.
+
+  $ change() { # SCRIPT...
+  >   rm -f my_*; raftsim init >/dev/null
+  >   for script; do sed -i "$script" my_*; done
+  >   cc -g -shared -fPIC -I"$(raftsim --includedir)" my_*.c -o my.so
+  > }
+  $ broken() { # SCENARIO: prints what goes wrong with the first seed that fails
+  >   for seed in 1 2 3 4 5 6; do
+  >     raftsim run "$1" --seed $seed --portable --rules --node ./my.so >/dev/null 2>&1 && continue
+  >     raftsim explain "$1" --seed $seed --portable --rules --node ./my.so >explained
+  >     sed -n 's/^ *Guilty step: Node [0-9]* //p' explained | grep . || echo fails
+  >     return
+  >   done
+  >   echo nothing
+  > }
+
+## A candidate that misstates its last entry is named, and not its voters (all)
+
+  $ change 's/log_term = raft->log\[last\].term/log_term = raft->term/'
+  $ broken test/churn
+  misstates its last entry in a request for votes
+  $ change 's/log_term = raft->log\[last\].term/log_term = 0/'
+  $ broken test/churn
+  misstates its last entry in a request for votes
+  $ grep -c my_raft.c explained
+  0
+  [1]
+
+The placeholder before the first entry may have any term in a message.
+
+  $ change 's/{m->log_term,/{m->log_index > 0 ? m->log_term : 7,/'
+  $ broken test/churn
+  nothing
+
+## A baseline of 1.1.0 accepts the harm of such a request, for which it has no rule (all)
+
+This baseline has counted no runs, so an entry that covers the cause gives `no_rate`.
+
+  $ change 's/log_term = raft->log\[last\].term/log_term = raft->term/'
+  $ judge() { # CHECK
+  >   echo '{"format": "raftsim baseline", "version": 1, "broken_rules": [], "runs": {}, "causes": [
+  >     {"headline": "h", "note": "", "identity": {"check": "'$1'"}, "checks": {"'$1'": {}}}]}' >b.json
+  >   raftsim sweep test/churn --seeds 1..1 --portable --node ./my.so --baseline b.json --json r.json >/dev/null 2>&1
+  >   members standing <r.json | sort -u
+  > }
+  $ judge leader_completeness.new_leader_lacks_entry
+  "standing":"no_rate"
+  $ judge log_matching.different_entry
+  "standing":"new"
+
+## A follower may ignore candidates until its timer expires, also in a newer term (all)
+
+  $ loyal='s/^    size_t log_capacity;/& bool hears;/; s/^        raft->leader = leader;/& raft->hears = true;/
+  >   s/^    if (message->term > raft->term) {/if (message->type == REQUEST_VOTE \&\& raft->hears) return; &/'
+  $ change "$loyal" 's/^    raft->role = CANDIDATE;/& raft->hears = false;/'
+  $ broken test/churn
+  nothing
+  $ change "$loyal"
+  $ broken test/churn
+  ignores a higher term
+
+## A leader may commit an older term's entry that every server has (all)
+
+  $ counts='/raft_submit(raft, NULL, 0)/c raft->servers[raft->config.me].match_index = raft->last_index; replicate(raft);
+  >   s/^    if (raft->log\[index\].term == raft->term/uint32_t lacking = 0;\
+  >   for (uint32_t id = 1; id <= raft->config.n_servers; id++) lacking += raft->servers[id].match_index < index;\
+  >   & || lacking <= MOST/'
+  $ change "$counts" s/MOST/0/
+  $ broken test/crashes
+  nothing
+  $ change "$counts" s/MOST/1/
+  $ broken test/crashes
+  commits an older term's entry by counting replicas
+
+## A library is held to the scenario's timeouts only if it promises them (all)
+
+This leader checks its quorum once in its longest election timeout, which is twice the shortest.
+
+  $ echo '{"nodes": 3, "duration": "5s", "faults": [{"at": "2s", "isolate": "leader", "for": "2s"}], "expect": {"keeps_promises": true},
+  >   "raft": {"election_timeout": "100ms..110ms", "heartbeat_interval": "20ms", "check_quorum": true}}' >isolated.json
+  $ checks='s/^    size_t log_capacity;/& uint64_t waited_us; bool heard;/; s/^    if (reply->ok) {/raft->heard = true; &/
+  >   s/.timeout = timeout/&, .type.features = SIM_FEATURE_CHECK_QUORUM/
+  >   /^        replicate(raft);/a if ((raft->waited_us += raft->config.heartbeat_us) >= 2 * raft->config.election_timeout_us) {\
+  >     if (!raft->heard) { raft->role = FOLLOWER; raft->leader = 0; reset_election_timer(raft); }\
+  >     raft->waited_us = raft->heard = 0;\
+  >   }'
+  $ failed() { raftsim sweep isolated.json --seeds 1..20 -j 1 --node ./my.so 2>&1 | pick -o '^PASSED|settings_obeyed[.a-z_]*' | uniq; }
+  $ change "$checks"; failed
+  PASSED
+
+A library may also have timeouts of its own. It still has to step down.
+
+  $ change "$checks" 's/node->options.election_timeout_min_us/400000/; s/>= 2 \* raft/>= raft/'; failed
+  PASSED
+  $ change "$checks" 's/!raft->heard/false/'; failed
+  settings_obeyed
+  [1]
+
+## A follower heeds its leader for an election timeout of its own (all)
+
+  $ echo '{"nodes": 3, "duration": "3s", "faults": [{"at": "1s", "crash": "leader", "for": "1s"}, {"at": "2500ms", "expire_timer": "a follower"}],
+  >   "workload": {"clients": 0}, "raft": {"election_timeout": "300ms..600ms", "heartbeat_interval": "20ms", "check_quorum": true}}' >s.json
+  $ short='s/node->options.election_timeout_min_us/100000/; s/.timeout = timeout/&, .type.features = SIM_FEATURE_CHECK_QUORUM/'
+  $ change "$short" 's/^    size_t log_capacity;/& uint64_t heard_us;/
+  >   /^    raft_receive(node/c struct raft *raft = node->raft; struct raft_message *m = sim_adapter_get_bytes(node, NULL);\
+  >   if (m->type == APPEND) raft->heard_us = node->now_us;\
+  >   if (m->type != REQUEST_VOTE || !raft->leader || node->now_us >= raft->heard_us + 100000) raft_receive(raft, from, m);'
+  $ broken s.json
+  nothing
+  $ change "$short"
+  $ broken s.json
+  votes although it has just heard a leader
