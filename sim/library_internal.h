@@ -1200,7 +1200,7 @@ sim_adapter__type(const struct sim_library *library)
         type.assumes |= SIM_ASSUMES_TICKS;
     }
     if (library->written != NULL) {
-        type.assumes |= SIM_ASSUMES_LATE_MESSAGES;
+        type.assumes |= SIM_ASSUMES_LATE_MESSAGES | SIM_ASSUMES_SUPERVISOR;
     }
     if (library->change != NULL) {
         sim_adapter__declare_members(&type);

@@ -175,6 +175,26 @@ Saves, sends and allocations that fail, through sim/library.h.
   $ sweep test/disks 8
   PASSED
 
+## A library with written() may go on after a failed fsync, or stop later (all)
+
+This one lets raftsim hold back its messages all the same.
+
+  $ told='s/SIM_FEATURE_SNAPSHOTS/SIM_FEATURE_DISK_ERRORS/; s/^    raft_start(raft, &snap/node->answers.waits = true; &/
+  >   s/^    raft_compact(/raft_now(node)->peers[0].has_voted = 1; return; &/; s/\.change = change,/& .written = written,/
+  >   s/^static const struct sim_library/static void written(struct sim_adapter *node, uint64_t id) {} &/'
+  $ build "$told"; sweep test/disks 10
+  PASSED
+  $ build "$told"'; s/raft->now_us = node->now_us;/& if (raft->peers[0].has_voted) sim_adapter_stop(node, "disk");/'
+  $ sweep test/disks 10
+  PASSED
+  $ build "$told"'; s/raft->now_us = node->now_us;/& if (raft->peers[0].has_voted) raft->commit_index = 0;/'
+  $ sweep test/disks 10
+  FAILED
+  [1]
+  $ raftsim replay raftsim-failures/disks-5.json --node ./my.so | pick 'identical'
+  The run is identical to the recorded one, byte for byte.
+  [1]
+
 ## Allocations of the built-in Raft fail too, but it makes no saves
 
   $ failing '"allocations": "30%"'

@@ -16,7 +16,6 @@
 #include <string.h>
 
 #include "sim/base/versions.h"
-#include "sim/node/supervisor.h"
 #include "tools/nodes/libraft.h"
 
 /* --- a step --------------------------------------------------------------- */
