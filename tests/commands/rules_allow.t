@@ -51,7 +51,7 @@ This baseline has counted no runs, so an entry that covers the cause gives `no_r
 
 ## A follower may ignore candidates until its timer expires, also in a newer term (all)
 
-  $ loyal='s/^    size_t log_capacity;/& bool hears;/; s/^        raft->leader = leader;/& raft->hears = true;/
+  $ loyal='s/^    size_t log_capacity;/& bool hears;/; s/^        raft->leader = .*/& raft->hears = true;/
   >   s/^    if (message->term > raft->term) {/if (message->type == REQUEST_VOTE \&\& raft->hears) return; &/'
   $ change "$loyal" 's/^    raft->role = CANDIDATE;/& raft->hears = false;/'
   $ broken test/churn

@@ -4,10 +4,15 @@
 #include <criterion/criterion.h>
 #include <stdio.h>
 
+#include "sim/answers.h"
 #include "sim/base/json_write.h"
+#include "sim/configuration.h"
+#include "sim/explain/why.h"
 #include "sim/library.h"
+#include "sim/random/recording.h"
 #include "sim/run/records.h"
 #include "sim/scenario/scenario.h"
+#include "sim/simulation.h"
 #include "tests/support/effort.h"
 #include "tests/support/sim_harness.h"
 
