@@ -121,7 +121,7 @@ what it misses there.
   $ says learners-lost 'adds or removes one voter'
   $ says config-survives-truncation 'uses the latest configuration in its log'
   $ says restart-reapplies 'A server that starts restores the state of its snapshot' 'as if it were the state after entry '
-  $ says transfer-premature "only when that server's log is as long as its own"
+  $ says transfer-premature 'if its own log is more up-to-date'
   $ says read-before-noop 'serves reads only once an entry of its own term'
   $ says leads-without-votes 'votes of its term from a majority'
   $ says read-before-applied 'until the state machine has applied everything'
