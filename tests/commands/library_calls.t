@@ -201,3 +201,10 @@ This one lets raftsim hold back its messages all the same.
   $ raftsim run s.json --rules --trace - | grep -Eo 'an allocation of node 1 fails|^AS EXPECTED' | uniq
   an allocation of node 1 fails
   AS EXPECTED
+
+## An error path that frees twice gets the advice to use ASan (all)
+
+  $ build 's/free((void \*)entry.data);/& &/' -w
+  $ play test/failed-saves | unwrap | pick -o 'The heap is damaged, so this may only be where the harm shows'
+  The heap is damaged, so this may only be where the harm shows
+  [3]

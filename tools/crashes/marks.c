@@ -54,6 +54,23 @@ struct crash_mark crash_mark_find(const char *text, unsigned endings)
     return (struct crash_mark){.kind = MARK_NONE};
 }
 
+const char *crash_mark_find_heap_error(const char *line)
+{
+    static const char *const words[] = {"malloc(): ",
+                                        "realloc(): ",
+                                        "free(): ",
+                                        "munmap_chunk(): ",
+                                        "malloc_consolidate(): ",
+                                        "double free or corruption",
+                                        "corrupted size vs. prev_size",
+                                        "corrupted double-linked list"};
+    const char *found = NULL;
+    for (size_t i = 0; found == NULL && i < COUNT(words); i++) {
+        found = strstr(line, words[i]);
+    }
+    return found;
+}
+
 const char *crash_mark_find_alarm(const char *text)
 {
     static const char *const words[] = {

@@ -41,6 +41,9 @@ struct crash_mark crash_mark_find(const char *text, unsigned endings);
 /* Returns the first word such as "assert" or "fatal" in the text, or NULL. */
 const char *crash_mark_find_alarm(const char *text);
 
+/* Returns where the line has glibc's words for a corrupted heap, or NULL. */
+const char *crash_mark_find_heap_error(const char *line);
+
 /* Returns where the message begins in output that begins with a mark. The
  * message goes to the end of its line. */
 const char *crash_mark_panic_message(const char *output);

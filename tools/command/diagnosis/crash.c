@@ -324,6 +324,21 @@ static bool is_memory_limit(const struct crash_record *record,
            report->is_out_of_memory;
 }
 
+/* The allocator notices a damaged heap in whichever call comes next. */
+static void note_heap_error(struct diagnosis *diagnosis,
+                            const struct child_end *end)
+{
+    size_t count = crash_record_n_lines(end->record);
+    if (is_deliberate(end) && count > 0 && diagnosis->hint == NULL &&
+        crash_mark_find_heap_error(
+            crash_record_line(end->record, count - 1)->text) != NULL) {
+        diagnosis->statement.is_symptom = true;
+        diagnosis->hint =
+            "The heap is damaged, so this may only be where the harm shows. A "
+            "build with -fsanitize=address shows the mistake.";
+    }
+}
+
 struct crash crash_read(const struct child_end *end)
 {
     const struct crash_record *record = end->record;
@@ -373,6 +388,7 @@ struct crash crash_read(const struct child_end *end)
         crash.site = diagnosis__copy(memory, record->leak_site);
         return crash;
     }
+    note_heap_error(diagnosis, end);
     add_printed_of(diagnosis, record, report.first_line, call.node);
 
     struct sim_text site = {0};
