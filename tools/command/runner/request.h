@@ -341,7 +341,7 @@ static const struct option_row run_request_rows[] = {
      .forwarding = FORWARD_TO_WORKERS,
      .commands = "run",
      .help = "With --json: add the whole diagnosis of 'raftsim explain' to "
-             "each failure, with the guilty statement. That is much slower."},
+             "each failure, with the guilty line. That is much slower."},
     {.name = "keep-going",
      OPTION_FIELD(struct run_request, keep_going),
      .forwarding = FORWARD_TO_WORKERS,

@@ -83,13 +83,13 @@ static const struct help_line debugging[] = {
      "as a shrunk one. To give it a seed, use 'raftsim run FILE --seed N "
      "--debug'."},
     {"pdb",
-     "For a Raft behind the Python kit. It stops before the guilty statement, "
+     "For a Raft behind the Python kit. It stops before the guilty line, "
      "in the thread that runs it. If that is not known, or with --step, it "
      "stops at the first line of the Raft that the node runs from that step "
      "on. It skips the kit and libraries, and breakpoints hold in all threads "
      "of that node until it crashes. Ctrl-C quits."},
     {"gdb", "For an adapter, best built with -g -O0. It stops before the "
-            "guilty statement, or the one that crashes. If that is not known, "
+            "guilty line, or the one that crashes. If that is not known, "
             "or with --step, it stops where the library begins to handle the "
             "step's input. It stops in the node's step() if that calls no line "
             "of the library, and for the built-in library. 'run' repeats the "

@@ -61,7 +61,7 @@ static const struct help_line description[] = {
      "kind of stall, or else the check that failed. In a long search, the "
      "first failure is printed at once, on standard error. After the "
      "search, each cause is saved and printed, and then shrunk. The "
-     "worst one comes last: its sentence, its guilty statement if it is known "
+     "worst one comes last: its sentence, its guilty line if it is known "
      "('raftsim help explain'), and the command to type next."},
     {NULL, "Every failure is explained, even after the time is up. Shrinking "
            "takes up to 30 seconds for each cause, or up to ten minutes with "
