@@ -149,6 +149,8 @@ Saves, sends and allocations that fail, through sim/library.h.
 ## No call fails in an adapter that does not ask for it
 
   $ build 's/SIM_FEATURE_FAILED_[A-Z]*/0/g'
+  $ verdict --runs 1 -v | unwrap | pick -o 'failed_saves, failed_sends'
+  failed_saves, failed_sends
   $ play test/leader-down --trace - | grep -c ' fails'
   0
   [1]

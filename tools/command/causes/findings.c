@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "tools/command/guard/leaks.h"
 
 const struct test_label test_labels[TEST_RESULTS] = {
     [TEST_NOT_TESTED] = {"not_tested", "not tested", TERMINAL_PLAIN},
@@ -75,6 +76,9 @@ static char *sentence_of(const struct failed_run *failure)
         return sim_format(
             "The node hangs, or needs a longer --max-wall-time: %s.",
             failure->problem);
+    }
+    if (type == FAILURE_DIED && leaks_is_site(failure->id.site)) {
+        return sim_format("%s.", failure->problem);
     }
     if (type == FAILURE_DIED) {
         return sim_format("The node died: %s.", failure->problem);

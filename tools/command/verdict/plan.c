@@ -11,9 +11,11 @@
 #include "tools/command/program/program.h"
 
 /* Optional features, which are not reported as missing if a Raft lacks them. */
+#define OPT_INS ((uint32_t)SIM_FEATURE_UPGRADE | SIM_FEATURE_CORRUPTION)
+
+/* These are reported as missing only for a library with such callbacks. */
 #define FAILED_CALLS                                                           \
     ((uint32_t)SIM_FEATURE_FAILED_SAVES | SIM_FEATURE_FAILED_SENDS)
-#define OPT_INS (FAILED_CALLS | SIM_FEATURE_UPGRADE | SIM_FEATURE_CORRUPTION)
 
 /* A swarm may be about one of these features. If it draws another that the Raft
  * lacks, such as members, the run goes without. */
@@ -69,7 +71,7 @@ static enum test_omission check_script(const struct test_target *target,
 {
     const struct scope *scope = &target->scope;
     uint32_t lacks = scenario->needs & ~target->features;
-    if ((lacks & FAILED_CALLS) != 0) {
+    if ((lacks & FAILED_CALLS) != 0 && !target->is_library) {
         return OMITTED_FOR_CALLS;
     }
     if ((lacks & OPT_INS) != 0) {
@@ -181,12 +183,14 @@ static void require_seeds(struct test_plan *plan)
 
 static void record(const struct test_plan *plan, struct test_verdict *verdict)
 {
+    uint32_t unreported =
+        OPT_INS | (plan->target.is_library ? 0 : FAILED_CALLS);
     for (size_t i = 0; i < plan->count; i++) {
         const struct test_entry *entry = &plan->entries[i];
         enum test_omission *skipped = &verdict->skipped[entry->topic];
         verdict->required[entry->topic] += entry->required_seeds;
-        verdict->lacks |=
-            test_topics[entry->topic].needs & ~plan->target.features & ~OPT_INS;
+        verdict->lacks |= test_topics[entry->topic].needs &
+                          ~plan->target.features & ~unreported;
         if (entry->omission != TEST_NOT_OMITTED) {
             test_verdict_omit(verdict, entry->topic, entry->scenario.name,
                               entry->omission);

@@ -15,6 +15,7 @@ struct test_target {
     bool is_program;               /* Whether its nodes are processes. */
     bool cuts_large_values; /* Whether its adapter truncates large values. */
     bool limits_commands;   /* Whether it declares "max_commands". */
+    bool is_library;        /* Whether it is built on sim/library.h. */
     bool permits_wipes;     /* Whether a node may return with an empty disk. */
     /* Whether its known defects were recorded by release 1.1.0. Newer scenarios
      * would show them in other ways, and so fail a Raft that has not changed.

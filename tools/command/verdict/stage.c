@@ -107,9 +107,7 @@ static struct finding finding_of(const struct test *test,
                                      ? topic->program_advice
                                      : topic->adapter_advice);
 
-    /* sim/library.h declares this for each of its adapters. */
-    if (!program_is_type(test->type) &&
-        (test->type->assumes & SIM_ASSUMES_OWN_APPLY_ORDER) == 0) {
+    if (!program_is_type(test->type) && !test->plan.target.is_library) {
         add_sentence(&example->text, topic->own_step_advice);
     }
     test_judge(test, &finding);
