@@ -267,6 +267,7 @@ static inline void sim_adapter_stop(void *node, const char *reason);
 }
 #endif
 
+#include "sim/library_calls.h"    /* IWYU pragma: export */
 #include "sim/library_internal.h" /* IWYU pragma: export */
 
 #endif

@@ -1,4 +1,4 @@
-/* The members by a node's saved log, for sim/library_internal.h. Nothing here
+/* The members by a node's saved log, for sim/library.h. Nothing here
  * is for an adapter to use.
  *
  * The simulator reads all members from each configuration entry and snapshot,

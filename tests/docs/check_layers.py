@@ -35,6 +35,7 @@ PUBLIC = {
     "sim/answers.h": "sim/node",
     "sim/configuration.h": "sim/node",
     "sim/library.h": "sim/node",
+    "sim/library_calls.h": "sim/node",
     "sim/library_internal.h": "sim/node",
     "sim/library_members.h": "sim/node",
     "sim/node.h": "sim/node",

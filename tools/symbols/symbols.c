@@ -38,6 +38,7 @@ bool symbols_is_of_system(const char *path)
                                         "/include/raftsim/",
                                         "/native/native.h",
                                         "/sim/library.h",
+                                        "/sim/library_calls.h",
                                         "/sim/library_internal.h",
                                         "/sim/library_members.h"};
     for (size_t i = 0; i < sizeof beginnings / sizeof *beginnings; i++) {
