@@ -22,6 +22,7 @@ With --strict, a part without effect fails the run. The built-in library has no 
   [   2.000000] -- crash: node 2, follower of term 1 (/faults/0)
   [   2.000000] -- stop: node 1 transfers its leadership first (/faults/0)
   fails: {"faults": [{"at": "2s", "upgrade": "a node", "for": "3s"}]}
+  [   2.000000] -- fail_calls: 1 2 3 (/faults/0)
   [   1.871851] -- pause: node 2 (/faults/0)
   [   2.000000] -- resume: node 2 (/faults/1)
   [   2.000000] -- partition: 1->3, 2->3, 3->1, 3->2 (/faults/0)

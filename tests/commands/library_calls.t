@@ -151,6 +151,7 @@ Saves, sends and allocations that fail, through sim/library.h.
   $ build 's/SIM_FEATURE_FAILED_[A-Z]*/0/g'
   $ verdict --runs 1 -v | unwrap | pick -o 'failed_saves, failed_sends'
   failed_saves, failed_sends
+  [1]
   $ play test/leader-down --trace - | grep -c ' fails'
   0
   [1]

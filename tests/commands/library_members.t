@@ -42,8 +42,8 @@ Changes of members and transfers of leadership, through sim/library.h.
   asked: 5 from - to V
   asked: 2 from V to -
   asked: 3 from V to -
-  asked: 4 from V to -
-  asked: 4 from - to V
+  asked: 1 from V to -
+  asked: 1 from - to V
   AS EXPECTED
   $ build "$prints; $(assumes SIM_ASSUMES_LEARNER_STAGE)"; requests
   asked: 4 from - to L
@@ -54,10 +54,10 @@ Changes of members and transfers of leadership, through sim/library.h.
   asked: 3 from V to L
   asked: 2 from L to -
   asked: 3 from L to -
-  asked: 4 from V to L
-  asked: 4 from L to -
-  asked: 4 from - to L
-  asked: 4 from L to V
+  asked: 1 from V to L
+  asked: 1 from L to -
+  asked: 1 from - to L
+  asked: 1 from L to V
   AS EXPECTED
 
 ## Members survive crashes, truncations and snapshots
@@ -98,7 +98,7 @@ Changes of members and transfers of leadership, through sim/library.h.
   $ play s.json | pick 'saved member'
   node 1: it saved member 13, but the nodes are 1 to 5
   [3]
-  $ build '/^#include "sim/a #define sim_adapter_save_snapshot_with_members(n, s, k, m) sim_adapter_save_snapshot(n, s, k)'
+  $ build '/library.h"$/a #define sim_adapter_save_snapshot_with_members(n, s, k, m) sim_adapter_save_snapshot(n, s, k)'
   $ play test/busy-snapshots | pick 'with_members'
   sim_adapter_save_snapshot_with_members()
   [3]

@@ -32,9 +32,9 @@ A voter that does the same is still accused.
   "check":"durable_before_acknowledged.vote_not_durable"
   [1]
 
-## It passes the first run of every topic that it has (long)
+## It passes the required runs of every topic that it has (long)
 
-  $ raftsim test --node "$complete files leases" --runs 44 -j 1 -qv --rules | pick -o '^[a-z0-9-]+ passed|^[A-Z]+: 44 runs'
+  $ raftsim test --node "$complete files leases" --runs required -j 1 -qv --rules | pick -o '^[a-z0-9-]+ passed|^PASSED'
   churn passed
   minority-down passed
   minority-cut-off passed
@@ -139,7 +139,7 @@ A follower whose disk hangs acknowledges what it has not stored.
   [1]
   $ check files
   "verdict":"as_expected"
-  $ raftsim test --node "$complete files never-syncs" --runs 40 -j 1 -qv --no-shrink --failures f >out
+  $ raftsim test --node "$complete files never-syncs" --runs required -j 1 -qv --no-shrink --failures f >out
   [1]
   $ pick -o '^(crashes|disks|unsynced) [A-Za-z]+' <out; unwrap <out | pick -o 'In this run[^.]*' | uniq
   crashes passed

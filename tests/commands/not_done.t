@@ -91,10 +91,10 @@ If raftsim is the storage, the checksums are its own.
   $ slow; for setting in nodes=1 nodes=2 nodes=5 nodes=7 duration=200ms duration=5s raft.check_quorum=false; do
   >   echo $setting: $(raftsim test -qv --runs 140 --set $setting | tail -n 1 | sed 's/ (raftsim.*//')
   > done
-  nodes=1: PASSED: 140 runs; fault tolerance was not tested; 35 scenarios left out by --set
-  nodes=2: PASSED: 140 runs; fault tolerance was not tested; 36 scenarios left out by --set
-  nodes=5: PASSED: 140 runs; 14 scenarios left out by --set
-  nodes=7: PASSED: 140 runs; 17 scenarios left out by --set
-  duration=200ms: PASSED: 140 runs; 31 scenarios left out by --set
-  duration=5s: PASSED: 140 runs; 5 scenarios left out by --set
-  raft.check_quorum=false: PASSED: 140 runs; 14 scenarios left out by --set
+  nodes=1: PASSED: 140 runs; fault tolerance was not tested; 37 scenarios left out by --set
+  nodes=2: PASSED: 140 runs; fault tolerance was not tested; 38 scenarios left out by --set
+  nodes=5: PASSED: 140 runs; 16 scenarios left out by --set
+  nodes=7: PASSED: 140 runs; 19 scenarios left out by --set
+  duration=200ms: PASSED: 140 runs; 33 scenarios left out by --set
+  duration=5s: PASSED: 140 runs; 6 scenarios left out by --set
+  raft.check_quorum=false: PASSED: 140 runs; 15 scenarios left out by --set
