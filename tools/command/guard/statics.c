@@ -1,8 +1,13 @@
+/* process_vm_readv() needs this. */
+#define _GNU_SOURCE
+
 #include "tools/command/guard/statics.h"
 
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/uio.h>
+#include <unistd.h>
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
@@ -19,6 +24,7 @@
 #define MAX_COMPARED_BYTES (UINT64_C(1) << 28)
 
 #define MAX_NAMES 3u
+#define MIN_PAGE_BYTES 4096u
 
 _Static_assert(SIM_MAX_NODES <= UINT8_MAX, "A byte holds a node's id.");
 
@@ -42,10 +48,24 @@ static struct statics {
     uint64_t compared_bytes;
 } statics;
 
+/* A large variable may have a guard page, as the stack of a coroutine does. */
+static bool is_readable(const struct variable *variable)
+{
+    static uint8_t scratch[MAX_VARIABLE_BYTES];
+    const struct iovec to = {scratch, variable->size};
+    const struct iovec from = {(void *)variable->bytes, variable->size};
+    return variable->size < MIN_PAGE_BYTES ||
+           process_vm_readv(getpid(), &to, 1, &from, 1, 0) ==
+               (ssize_t)variable->size;
+}
+
 /* A symbol's size may include ASan's red zone, so memcmp() must not read it. */
 __attribute__((no_sanitize_address)) static bool
 take_changes(struct variable *variable, uint32_t node)
 {
+    if (!is_readable(variable)) {
+        variable->size = 0;
+    }
     bool has_changed = false;
     for (size_t i = 0; i < variable->size; i++) {
         uint8_t byte = variable->bytes[i];
