@@ -58,9 +58,9 @@ The node misbehaves after its start, so that a worker meets the limit.
   "function":"misbehave"
   "function":"main"
   [3]
-  $ pick -o 'in (misbehave|main)' <f/idle-1.json
-  in misbehave
-  in main
+  $ pick -o '"(misbehave|main)"' <f/idle-1.json
+  "misbehave"
+  "main"
   $ for command in replay explain; do raftsim $command f/*.json | pick -o 'node 1 hangs|in (misbehave|main)$|^STILL FAILING'; done
   node 1 hangs
   in misbehave

@@ -157,7 +157,7 @@ Other spellings in scenarios, and the advice for what is still refused.
   raftsim: --set 'faults.0.to=1': faults.0 has no key 'to'; a path spells it as 'until' for a time, or 'link.to' for the nodes of a link
   raftsim: --set 'faults.0.at_ms=1': faults.0 has no key 'at_ms'; a path spells it as 'at', with a unit in the value
   raftsim: --set 'faults.0.restart_after=1': faults.0 has no key 'restart_after'; a path spells it as 'for'
-  raftsim: --set 'faults.0.every=1': faults.0 has no key 'every'; it has crash, restart, pause, resume, partition, isolate, cut, bridge, mesh, clog, link, disk, corrupt, clock, expire_timer, propose, read, heal, add, remove, promote, demote, replace, members, transfer, compact, stop, upgrade, unfinished_writes, lost_writes, raft, what, beyond, to_campaign, as, joint, at_once, ask, keep, at, after, when, for, optional, comment
+  raftsim: --set 'faults.0.every=1': faults.0 has no key 'every'; it has crash, restart, pause, resume, partition, isolate, cut, bridge, mesh, clog, link, disk, corrupt, clock, expire_timer, propose, read, heal, add, remove, promote, demote, replace, members, transfer, compact, stop, upgrade, fail_calls, unfinished_writes, lost_writes, raft, what, beyond, to_campaign, as, joint, at_once, ask, keep, at, after, when, for, optional, comment
 
 ## A key that fits nowhere in its fault gets advice
 
