@@ -365,6 +365,18 @@ static void note_output(struct sim_recorder *rec, struct rec_record *record,
     }
 }
 
+static uint32_t find_log_since(const struct sim_recorder *rec,
+                               const struct rec_record *step)
+{
+    const struct rec_record *before =
+        step->before != REC_NONE ? &rec->records[step->before] : NULL;
+    if (before == NULL || before->tip != step->tip ||
+        sim_position_compare(before->view.last, step->view.last) != 0) {
+        return (uint32_t)(step - rec->records);
+    }
+    return before->kind == REC_STEP ? before->log_since : step->before;
+}
+
 SIM_FLAT void sim_recorder_step(struct sim_recorder *rec,
                                 const struct sim_observation *seen,
                                 uint32_t received)
@@ -373,6 +385,7 @@ SIM_FLAT void sim_recorder_step(struct sim_recorder *rec,
     struct rec_record *record = add(rec, REC_STEP, seen->node);
     record->view = *seen->after;
     record->tip = seen->tip_after;
+    record->log_since = find_log_since(rec, record);
     record->input = seen->input->kind;
     record->local_us = seen->input->now_us;
     record->received = received;

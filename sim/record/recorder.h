@@ -76,6 +76,7 @@ struct rec_record {
     /* The fields from here to `deadline_us` are for a STEP. */
     uint32_t received;  /* The input message's number, or REC_NONE. */
     uint32_t n_applied; /* The number of entries applied. */
+    uint32_t log_since; /* Its first record with this log, without a break. */
     /* The reads it may now answer: `n_ready` from rec->tags[ready] on. */
     uint32_t ready, n_ready;
     uint64_t tag;         /* The identifier of the input's request, or 0. */

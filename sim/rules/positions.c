@@ -57,10 +57,11 @@ static bool has_wrong_last(const struct sim_recorder *rec,
      * to be durable. So each end of its log since its start is right. */
     uint32_t at = sent->made;
     while (!may_end_at(rec, at, last)) {
-        if (sim_rec_get(rec, at)->kind != REC_STEP) {
+        const struct rec_record *r = sim_rec_get(rec, at);
+        if (r->kind != REC_STEP) {
             return !may_be_unshown(rec, sent, last);
         }
-        at = sim_rec_get(rec, at)->before;
+        at = r->log_since < at ? r->log_since : r->before;
         assert(at != REC_NONE);
     }
     return false;
