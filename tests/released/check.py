@@ -32,8 +32,11 @@ def is_corrected(build, today, way, old):
 
 
 def lost_facts(build):
+    # A build without Git has no revision to save.
+    has_revision = "revision" in facts.raftsim(build, "--version").stdout
+    unknown = set() if has_revision else {("saved", "revision:text")}
     for kind in facts.KINDS:
-        today = kind(build)
+        today = kind(build) | unknown
         for release in facts.releases():
             for group, item in sorted(facts.recorded(kind.__name__, [release]) - today):
                 if not is_corrected(build, today, group, item):
