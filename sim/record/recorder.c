@@ -365,6 +365,14 @@ static void note_output(struct sim_recorder *rec, struct rec_record *record,
     }
 }
 
+/* The protocol lets a program with leases go by the read's own field alone. */
+static bool may_use_lease(const struct sim_recorder *rec,
+                          const struct rec_machine *machine)
+{
+    return rec->leases || (machine->traits.has_text_outputs &&
+                           (machine->type->features & SIM_FEATURE_LEASES) != 0);
+}
+
 static uint32_t find_log_since(const struct sim_recorder *rec,
                                const struct rec_record *step)
 {
@@ -404,7 +412,7 @@ SIM_FLAT void sim_recorder_step(struct sim_recorder *rec,
         rare_of(rec, record)->transfer_to = seen->input->transfer.to;
     }
     record->lease = seen->input->kind == SIM_INPUT_READ &&
-                    seen->input->read.lease && rec->leases;
+                    seen->input->read.lease && may_use_lease(rec, machine);
     /* The rules about reads do not hold a service to an answer. */
     record->answered =
         seen->input->kind == SIM_INPUT_READ && seen->input->read.to_service;

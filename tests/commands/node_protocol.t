@@ -32,6 +32,15 @@ A voter that does the same is still accused.
   "check":"durable_before_acknowledged.vote_not_durable"
   [1]
 
+## A read that asks for a lease may get one without the setting, and no other may (all)
+
+  $ late() { raftsim run test/late-replies --portable --rules --set raft.lease_reads=false --node "$complete $1"; }
+  $ late leases | pick -o '^AS EXPECTED'
+  AS EXPECTED
+  $ late 'leases reads-at-once' | pick -o '^FAILED'
+  FAILED
+  [1]
+
 ## It passes the required runs of every topic that it has (long)
 
   $ raftsim test --node "$complete files leases" --runs required -j 1 -qv --rules | pick -o '^[a-z0-9-]+ passed|^PASSED'
@@ -53,9 +62,11 @@ A voter that does the same is still accused.
   transfers passed
   members passed
   unsynced passed
+  size passed
   composed passed
-  UNDECIDED: 44 runs
-  [1]
+  quiet passed
+  follow-up passed
+  PASSED
 
 ## Each variant runs through crashes, snapshots and a transfer (long)
 
