@@ -6,6 +6,7 @@
 #include "sim/node/traits.h"
 #include "sim/scenario/action_table.h"
 #include "sim/scenario/scenario.h"
+#include "sim/trace/event.h"
 #include "sim/world/disk.h"
 #include "sim/world/network.h"
 

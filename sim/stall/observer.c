@@ -4,6 +4,7 @@
 #include "sim/faults/injector.h"
 #include "sim/stall/internal.h"
 #include "sim/world/clock.h"
+#include "sim/world/cluster.h"
 #include "sim/world/disk.h"
 #include "sim/world/host.h"
 #include "sim/world/network.h"
