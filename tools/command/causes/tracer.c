@@ -257,7 +257,8 @@ static void repeat_hang(const struct tracer *tracer, struct finding *finding,
                         const char *folder)
 {
     struct reruns alone = reruns_new(tracer);
-    add_rerun(&alone, &finding->example, folder, false);
+    add_rerun(&alone, &finding->example, folder,
+              needs_diagnosis(tracer, finding));
     program_announce_hang(finding->example.run.steps);
     run_all(&alone);
     program_announce_hang(0);
