@@ -88,10 +88,19 @@ guilty_statement(const struct finding *finding)
                : NULL;
 }
 
+/* Unrelated defects change the state through the same setter, so the line that
+ * calls the statement's function has to be the same too. */
 static bool has_same_statement(const struct finding *a, const struct finding *b)
 {
-    return guilty_statement(a) != NULL && guilty_statement(b) != NULL &&
-           diagnosis_is_same_line(guilty_statement(a), guilty_statement(b), 0);
+    const struct diagnosis_location *one = guilty_statement(a);
+    const struct diagnosis_location *other = guilty_statement(b);
+    if (one == NULL || other == NULL ||
+        !diagnosis_is_same_line(one, other, 0)) {
+        return false;
+    }
+
+    bool are_callers_known = one->n_frames > 1 && other->n_frames > 1;
+    return !are_callers_known || diagnosis_is_same_line(one, other, 1);
 }
 
 /* Returns whether to show the finding under `first`. One that fails is never
