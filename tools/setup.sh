@@ -20,11 +20,13 @@ seconds() {
 
 # --- progress -----------------------------------------------------------------
 
-# Prints the last count that ninja or `meson test` wrote to $log, if there is one.
+# Prints the last count that ninja, `meson test` or an inner show_progress() wrote to
+# $log, if there is one.
 last_count() {
     tail -n 50 "${log:?}" | LC_ALL=C sed -n \
         -e 's|^\[\([0-9]*\)/\([0-9]*\)\] .*|, \1 of \2 files built|p' \
-        -e 's|^ *\([0-9][0-9]*\)/\([0-9][0-9]*\) .*|, \1 of \2 test programs done|p' |
+        -e 's|^ *\([0-9][0-9]*\)/\([0-9][0-9]*\) .*|, \1 of \2 test programs done|p' \
+        -e 's|^ .*: [0-9]* s\(, [0-9]* of [0-9]* [a-z ]*\)$|\1|p' |
         tail -n 1
 }
 
