@@ -175,7 +175,7 @@ def main():
     names = sorted(
         name[len("raftsim-"):]
         for name in os.listdir(options.build)
-        if name.startswith("raftsim-") and not name.endswith(".p")
+        if name.startswith("raftsim-") and not name.endswith((".p", ".so"))
     )
     names = options.only.split(",") if options.only else [
         name for name in names if scenarios_for(name)

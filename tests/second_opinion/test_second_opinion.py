@@ -202,7 +202,7 @@ def main():
     mutants = []
     if len(arguments) == 3:
         mutants = sorted(path for path in glob.glob(arguments[2] + "/raftsim-*")
-                         if os.path.isfile(path) and os.access(path, os.X_OK))
+                         if os.path.isfile(path) and not path.endswith(".so"))
     with tempfile.TemporaryDirectory() as folder:
         comparison = Comparison(folder, quick)
         sound_runs(comparison, raftsim, source)
