@@ -50,7 +50,7 @@ Memory that an adapter with ASan leaves after destroy(). `build CODE` runs the c
   UNDECIDED: the run may have taken another way (--node ./l.so)
   A search of its scenario did not find the same failure in 2 runs, with the
 
-## A leak is shrunk (long)
+## A leak is shrunk (all)
 
   $ build 'void *lost = malloc(8);'; strictly run s.json --failures f >/dev/null
   [3]

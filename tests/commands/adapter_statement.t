@@ -331,7 +331,7 @@ A follower that does not take the commit index is at fault itself.
   FAILED:
   [1]
 
-## A search that gets no processor for a long time finds the same statement (long)
+## A search that gets no processor for a long time finds the same statement (all)
 
 The first rerun stops itself and the process that searches, and both go on 25 seconds later.
 

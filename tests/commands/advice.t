@@ -2,7 +2,7 @@ Advice works when it is followed. Where they can, these cases take it from the o
 
   $ follower=../tests/nodes/follower.sh; export DOES=:
 
-## A comment can stand in every object (long)
+## A comment can stand in every object (all)
 
   $ printf '{\n// why\n// and how\n"description": "x"}' >x.json
   $ key=$(refused raftsim check x.json | pick -o '"comment": .*'); sed -i "s|//.*|$key,|" x.json

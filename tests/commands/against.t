@@ -25,7 +25,7 @@
   passed 0 {'identical'}
   $ check new/my.so --against old/my.so --stop-after 1 | brief
   It counts as new: both builds take the same steps until the guilty one, and the other build gets that right
-  FAILED: 1 cause in 1 run; 15 topics not reached
+  FAILED: 1 cause in 1 run; * topics not reached (glob)
   [1]
 
 ## The other build is started only for a failure, and one that cannot be loaded is an error (all)

@@ -23,7 +23,7 @@ Each safety rule has an attack that is known to work.
   $ attack commit_within_request
   commit_within_request: [1] UNSAFE "commit_within_request"
 
-## The template is unsafe whichever rule it breaks (long)
+## The template is unsafe whichever rule it breaks (all)
 
 A step breaks at most one rule, so the explanation may name one that the same change breaks earlier.
 
@@ -50,7 +50,7 @@ A step breaks at most one rule, so the explanation may name one that the same ch
   vote_for_newer_log: [1] UNSAFE "vote_for_newer_log"
   majority_elects: [1] UNSAFE "majority_elects"
 
-## Old entries that are committed before the new one arrives are followed up (long)
+## Old entries that are committed before the new one arrives are followed up (all)
 
 This one sends its new entry with the old ones, up to 64 in a message, whatever it is told.
 

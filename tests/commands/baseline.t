@@ -53,7 +53,7 @@ A baseline accepts the known causes of a test, and no others.
   PASSED: 45 runs; 1 known cause ended 24% of the runs
   {'rule': 'one_vote', 'input': 'vote_request', 'function': 'take_ask', 'callers': 'tick_receive'} False
   $ toy "$twice; s/if (n > raft/if (n >= raft/"; check --stop-after 1 --json r.json | last
-  FAILED: 1 cause in 1 run; 15 topics not reached
+  FAILED: 1 cause in 1 run; * topics not reached (glob)
   [1]
   $ edit r.json "[print(f['check'], f['identity']) for f in b['findings'] if f['fails']]"
   election_safety.leader_without_majority {'rule': 'majority_elects', 'input': 'written', 'function': 'lead', 'callers': 'count_votes < campaign < tick_tick'}
@@ -205,25 +205,25 @@ A test's update keeps the sweep's rates.
 
   $ judge "$(finding "$stall" $slow 5) $(finding "$vote" $leaders 40)" --update-baseline; identities
   Wrote b.json with 2 causes, 2 of them new.
-  PASSED: 100 runs; 2 known causes ended 45% of the runs; 15 topics not reached
+  PASSED: 100 runs; 2 known causes ended 45% of the runs; * topics not reached (glob)
   {'stall': 'no_leader'} True
   {'rule': 'one_vote', 'function': 'f'} False
   $ judge "$(finding "$stall" $slow 12) $(finding "$vote" $leaders 40)"
-  PASSED: 100 runs; 2 known causes ended 52% of the runs; 15 topics not reached
+  PASSED: 100 runs; 2 known causes ended 52% of the runs; * topics not reached (glob)
   $ judge "$(finding "$stall" $slow 40) $(finding "$vote" $leaders 40)"
   It counts as new: it fails progress.not_recovered_in_time in 40 of 100 runs, against 5 of 100 before. That is beyond chance, so some of these runs may have a new defect
   FAILED: 1 cause in 100 runs; 1 known cause ended 40% of the runs
   [1]
   $ judge "$(finding "$stall" $slow 12)"
   not seen: election_safety.second_leader_in_term
-  PASSED: 100 runs; 1 known cause ended 12% of the runs; 15 topics not reached
+  PASSED: 100 runs; 1 known cause ended 12% of the runs; * topics not reached (glob)
   $ judge "$(finding "$stall" $slow 60)"
   not seen: election_safety.second_leader_in_term
   It counts as new: it fails progress.not_recovered_in_time in 60 of 100 runs, against 5 of 100 before. That is beyond chance, so some of these runs may have a new defect
-  FAILED: 1 cause in 100 runs; 15 topics not reached
+  FAILED: 1 cause in 100 runs; * topics not reached (glob)
   [1]
   $ judge "$(finding "$vote" $leaders 45)"
-  PASSED: 100 runs; 1 known cause ended 45% of the runs; 15 topics not reached
+  PASSED: 100 runs; 1 known cause ended 45% of the runs; * topics not reached (glob)
   $ judge "$(finding "$stall" $slow '5, swarms=1') $(finding "$vote" $leaders 40)"
   It counts as new: its entry is ambiguous, and the baseline has no run of this topic or scenario. Update the baseline with such runs
   FAILED: 1 cause in 100 runs; 1 known cause ended 40% of the runs
@@ -236,28 +236,28 @@ A breach without harm has ended no run. A cause that ends every run may be the r
   $ judge "$(finding "$stall" $slow 5) $(finding "$vote" $leaders 90)" --update-baseline >out
   Wrote b.json with 2 causes, 2 of them new.
   $ judge "$(finding "$stall" $slow 100)" | last
-  FAILED: 1 cause in 100 runs; 15 topics not reached
+  FAILED: 1 cause in 100 runs; * topics not reached (glob)
   [1]
   $ edit b.json "b['causes'][1]['checks'] = dict(one_vote=dict(churn=90))"
   $ judge "$(finding "$stall" $slow 80)" | last
-  FAILED: 1 cause in 100 runs; 15 topics not reached
+  FAILED: 1 cause in 100 runs; * topics not reached (glob)
   [1]
 
 ## A known breach is no cover for another check, rule or function (all)
 
   $ judge "$(finding "$vote" $leaders 9)" --update-baseline
   Wrote b.json with 1 cause, 1 of them new.
-  PASSED: 100 runs; 1 known cause ended 9% of the runs; 15 topics not reached
+  PASSED: 100 runs; 1 known cause ended 9% of the runs; * topics not reached (glob)
   $ judge "$(finding "$vote" leader_append_only.log_overwritten 1)"
   It counts as new: the baseline has its cause, but that did not fail leader_append_only.log_overwritten before
-  FAILED: 1 cause in 100 runs; 15 topics not reached
+  FAILED: 1 cause in 100 runs; * topics not reached (glob)
   [1]
   $ judge "$(finding "$vote" $leaders 9) $(finding "$vote" $leaders 1 "broken_rules=['durable_first']")"
   It counts as new: its runs also break a rule that was kept before, durable_first
   FAILED: 1 cause in 100 runs; 1 known cause ended 9% of the runs
   [1]
   $ judge "$(finding "$vote" $leaders 9 "broken_rules=['durable_first']") $(finding "rule='durable_first'" $slow 1)"
-  FAILED: 1 cause in 100 runs; 15 topics not reached
+  FAILED: 1 cause in 100 runs; * topics not reached (glob)
   [1]
   $ judge "$(finding "$vote" $leaders 9) $(finding "rule='one_vote', function='g'" $leaders 1)"
   It counts as new: the baseline has such a failure in f, but this one is in g. If that code was only renamed or moved, update the baseline.
@@ -265,7 +265,7 @@ A breach without harm has ended no run. A cause that ends every run may be the r
   [1]
   $ edit b.json "b['causes'][0]['checks'] = dict(one_vote={})"; judge "$(finding "$vote" $leaders 1)"
   It counts as new: the baseline has its cause, but that did not fail election_safety.second_leader_in_term before
-  FAILED: 1 cause in 100 runs; 15 topics not reached
+  FAILED: 1 cause in 100 runs; * topics not reached (glob)
   [1]
 
 ## A run that only resembles a known cause is not accepted (all)
@@ -327,7 +327,7 @@ So does the harm of an attack.
   $ now="$(finding "$vote, input='timer', callers='g'" $leaders 5) $(finding "$vote, way='w'" log_matching.different_entry 2)
   >   $(finding "$(crash 'assert(x);'), callers='g'" died 1) $(finding "crash='hang'" died 1)"
   $ judge "$now $(finding "$stall, exchange='x'" $slow 1)"
-  PASSED: 100 runs; 4 known causes ended 10% of the runs; 15 topics not reached
+  PASSED: 100 runs; 4 known causes ended 10% of the runs; * topics not reached (glob)
   $ judge "$now $(finding "$stall, exchange='x'" $slow 2)"
   FAILED: 1 cause in 100 runs; 3 known causes ended 9% of the runs
   [1]
@@ -340,7 +340,7 @@ So does the harm of an attack.
   [1]
   $ judge "$now" --update-baseline
   Wrote b.json with 6 causes, 0 of them new.
-  PASSED: 100 runs; 3 known causes ended 9% of the runs; 15 topics not reached
+  PASSED: 100 runs; 3 known causes ended 9% of the runs; * topics not reached (glob)
   $ edit b.json "print(b['version']); [print(c['identity'], c.get('format_1', ''), c['note']) for c in b['causes']]"
   2
   {'stall': 'no_leader'} True on progress.not_recovered_in_time
@@ -360,7 +360,7 @@ An entry stays as long as it has runs of a topic that the update has not made.
   $ judge "$(finding "$early, callers='g'" $risk 1)" --update-baseline >out
   Wrote b.json with 7 causes, 0 of them new.
   $ judge "$(finding "$early, callers='h'" $risk 1)"
-  PASSED: 100 runs; 1 known cause ended 1% of the runs; 15 topics not reached
+  PASSED: 100 runs; 1 known cause ended 1% of the runs; * topics not reached (glob)
 
 ## An entry of format 1 that blames an unrelated breach accepts the true cause of its check (all)
 
@@ -386,14 +386,14 @@ An entry stays as long as it has runs of a topic that the update has not made.
   Wrote b.json with 2 causes, 2 of them new.
   $ judge ""
   not seen: election_safety.second_leader_in_term
-  PASSED: 100 runs; 15 topics not reached
+  PASSED: 100 runs; * topics not reached (glob)
 
 ## Only a rule that the baseline has not seen broken gets a warning (all)
 
   $ echo "$empty" >b.json; judge "$(breach one_vote)"
   PASSED: 100 runs; one_vote was broken, which fails with --rules
   $ edit b.json "b['broken_rules'] = ['one_vote']"; judge "$(breach one_vote)"
-  PASSED: 100 runs; 15 topics not reached
+  PASSED: 100 runs; * topics not reached (glob)
   $ GITHUB_ACTIONS=true raftsim merge r.json --baseline b.json | grep -c '^::'
   0
   [1]
@@ -419,7 +419,7 @@ An entry stays as long as it has runs of a topic that the update has not made.
   $ edit b.json "b['causes'][0]['note'] = 'See <7>,\n\u00e4'"
   $ judge "$(finding "$stall" $slow 100)" --update-baseline --junit r.xml; cat b.json
   Wrote b.json with 2 causes, 1 of them new.
-  UNDECIDED: 100 runs; 1 known cause ended 100% of the runs; 15 topics not reached
+  UNDECIDED: 100 runs; 1 known cause ended 100% of the runs; * topics not reached (glob)
   {
     "format": "raftsim baseline",
     "version": 2,

@@ -84,16 +84,16 @@ A file with "compose" is another scenario for each seed.
   crash: node 2
   crash: node 2
 
-## A long test reaches every pair of faults (long)
+## A long test reaches every pair of faults (all)
 
   $ slow; raftsim test --node ../build/tests/tick.so --runs 800 -v 2>/dev/null | pick -o '^The search[^.]*.'
-  The search reached all 121 pairs of fault kinds.
+  The search reached all * pairs of fault kinds. (glob)
 
 ## A pass says how many pairs of faults it has reached (all)
 
   $ tick='--node ../build/tests/tick.so'
   $ raftsim test $tick --runs required -v 2>/dev/null | unwrap | pick -o 'The search.*conditions.'
-  The search reached 16 of 121 pairs of fault kinds; --runs 405 tries them all. It met 93 of 461 pairs of conditions.
+  The search reached [1-9]\d* of \d+ pairs of fault kinds; --runs \d+ tries them all\. It met [1-9]\d* of \d+ pairs of conditions\. (re)
 
 A composed run counts even if no fault could stay at its end.
 

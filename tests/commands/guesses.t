@@ -1,8 +1,5 @@
 A guess gives a remark, and never a failure. node_lab.t has the guesses about the lab's fields.
 
-  $ if /usr/bin/python3 -S -c 'import sys; assert sys.version_info >= (3, 11)' 2>/dev/null; then
-  >   mkdir .bin; ln -s /usr/bin/python3 .bin; PATH=$PWD/.bin:$PATH
-  > fi
   $ cp ../tests/python/threaded_raft.py .
   $ scenario '"workload": {"clients": 1, "rate": "5/s", "sessions": false}' >calm.json
   $ glue() { sed "$@" ../tests/python/threaded.py >mine.py; }

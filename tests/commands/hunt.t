@@ -34,7 +34,7 @@
   $ row progress 'exit 3'
   a 2 of 2 exit 3 progress 3 3 20 20 T
 
-## It names what hangs until its budget is over (long)
+## It names what hangs until its budget is over (all)
 
 It hangs in t.json, long before it would count as silent.
 
@@ -52,7 +52,7 @@ It hangs in t.json, long before it would count as silent.
   $ hunt | pick -c "^a 2 of 2 mem_$kib progress "
   1
 
-## It says what escaped (long)
+## It says what escaped (all)
 
   $ mutant same progress 'exec raftsim "$@"'; hunt --only same | pick '^same '
   same 0 of 2 progress - - - - - -
@@ -138,7 +138,7 @@ The second scenario has no nemeses to leave out.
   s.json /nemeses/1 isolate leader 2 0 0
   s.json /nemeses/2 pause leader 0 0 0
 
-## The control has to stay clean (long)
+## The control has to stay clean (all)
 
   $ third progress 'bad progress'; hunt | pick -o '^Control clean: '
   Control clean:
@@ -238,7 +238,7 @@ Other mutants go to the general scenarios, and all go where the command line say
   FALSE ALARM of the control: log_matching in scenarios/swarm.json, seed 1000000000000.
   [1]
 
-## It expects some to escape (long)
+## It expects some to escape (all)
 
   $ general_scenarios
   $ rare() { mutant a progress "$1" 'escapes: It is rare.'; plain "${@:2}" 2>/dev/null; }

@@ -55,7 +55,7 @@ Mechanical mutants: `raftsim hunt --draw` and `--only`.
   7 13 20
   3 14 36
 
-## Mutants are classed, and a named one can be run again (long)
+## Mutants are classed, and a named one can be run again (all)
 
 The names have line numbers, so they are looked up by what they change. One mutant crashes, which
 a sanitizer would report.

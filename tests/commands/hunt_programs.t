@@ -104,7 +104,7 @@ The first cannot start, the second commits alone, and the third has no effect.
   threaded.py
   threaded_raft.py
 
-## Mutants in Go are built, and one that does not compile is a result (long)
+## Mutants in Go are built, and one that does not compile is a result (all)
 
   $ command -v go >/dev/null || exit 80
   $ cp -r ../tests/nodes/lab/ lab; sed -i 's/"nodes": 3/"nodes": 5/' quiet.json

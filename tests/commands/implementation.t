@@ -44,7 +44,7 @@ Shards that were built with other libraries do not belong together.
   $ sed 's/"substituted":\[/&1,/' a.json >b.json; refused raftsim merge b.json
   raftsim: b.json: a damaged report
 
-## explain, view, measure and compare name it (long)
+## explain, view, measure and compare name it (all)
 
   $ raftsim explain calm.json --node "$good" | sed -n '1p; $p'
   calm.json, seed 1 (--node 'python3 good.py', with a substituted library: a.org/<b> 1.1 instead of v1.7)

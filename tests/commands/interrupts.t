@@ -24,7 +24,7 @@ A signal ends each command whatever its node does, and leaves no process behind.
   pid
   x.json
 
-## So do a node that computes and the other commands with one run (long)
+## So do a node that computes and the other commands with one run (all)
 
   $ hangs 2 'while :; do :; done'; ends INT run x.json
   130

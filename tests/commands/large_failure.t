@@ -1,6 +1,6 @@
 Saved failures are read back, however long the run was.
 
-## A failure of more than 8 MiB is replayed and explained (long)
+## A failure of more than 8 MiB is replayed and explained (all)
 
   $ slow
   $ echo '{"description": "long", "duration": "300s", "expect": {"commits_at_least": 9000000}}' >long.json

@@ -20,7 +20,7 @@ The key expect.no_leaks, which reports descriptors and threads that grow without
   FAILED
   [3]
 
-## Thousands of dead sockets need not grow any more (long)
+## Thousands of dead sockets need not grow any more (all)
 
   $ piles sockets
   the program leaks
@@ -37,21 +37,21 @@ The key expect.no_leaks, which reports descriptors and threads that grow without
   are files or folders, such as journal
   AS EXPECTED
 
-## Threads that wait for ever are a leak, and their place is named (long)
+## Threads that wait for ever are a leak, and their place is named (all)
 
   $ PILES=threads raftsim explain down.json --node $PYTHONPATH/piling.py 2>&1 | unwrap |
   >     pick -o 'the program leaks: it has [0-9]+ threads|like hundreds of others: [^ ]*piling.py'
   the program leaks: it has * threads (glob)
   like hundreds of others: *piling.py (glob)
 
-## As many threads that wait for a long time are not (long)
+## As many threads that wait for a long time are not (all)
 
   $ piles timeouts
   no leak was shown
   many threads
   AS EXPECTED
 
-## Goroutines are counted too (long)
+## Goroutines are counted too (all)
 
   $ command -v go >/dev/null || exit 80
   $ mkdir mine; cp ../tests/nodes/go/go.mod ../tests/nodes/go/raft/*.go mine

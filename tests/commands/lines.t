@@ -18,7 +18,6 @@ one of them, and that of node 4 another one. `more` changes what the starts tell
   >     return answer
   > END
   $ raftsim help template | sed 's/encode(answer)/encode(tell(event, answer))/' >>told.py
-  $ [ ! -x /usr/bin/python3 ] || { mkdir .bin; ln -s /usr/bin/python3 .bin; PATH=$PWD/.bin:$PATH; }
   $ told() { raftsim "$@" --node 'python3 told.py'; }
 
 ## The verdict, its page and its files have the lines of all runs (all)

@@ -27,7 +27,7 @@ A scenario that does not ask for the promises gets the time that it gives.
   unexpected after 20 s or more
   [1]
 
-## A flood is recognised sooner (long)
+## A flood is recognised sooner (all)
 
   $ raft 's/self.next\[peer\] = min.*/pass/'
   $ outcome --portable
@@ -64,7 +64,7 @@ A Raft may raise its term by more than one.
   $ raftsim run behind.json --node threaded.py --json | members verdict
   "verdict":"as_expected"
 
-## A larger progress_within waits longer, as for a deadline that the Raft polls (long)
+## A larger progress_within waits longer, as for a deadline that the Raft polls (all)
 
   $ raft 's/self.next\[peer\] = min.*/reply.clear()/'
   $ outcome --portable --set expect.progress_within=4m
@@ -96,7 +96,7 @@ Its campaigns depose one leader after the other, and each new leader might need 
   "virtual_time_us":5400000
   [1]
 
-## A flood of bytes is a livelock, also while new leaders commit their no-ops (long)
+## A flood of bytes is a livelock, also while new leaders commit their no-ops (all)
 
   $ large() { raftsim run test/large-values --portable --node "$@" --json --brief --seeds 1..1; }
   $ raft 's/^                request = json.loads(line)/                if len(line) > 1 << 18: return\n&/
@@ -115,7 +115,7 @@ also send its whole log with each heartbeat.
   $ large threaded.py | members verdict
   "verdict":"as_expected"
 
-## A flood that cannot be judged leaves the run undecided (long)
+## A flood that cannot be judged leaves the run undecided (all)
 
 The template does not tell how long it may sleep. Here it refuses long requests, and its leader
 repeats them at once.

@@ -58,7 +58,8 @@ A shard without seeds is not missed.
 
 A sweep by time is whole when each shard is there.
 
-  $ for i in 1 2 3; do report $i good.json --time 100ms --shard $i/3; done
+  $ worker 1 'touch jump; pass' 26 'touch jump; pass' 51 'touch jump; pass'
+  $ for i in 1 2 3; do with_jumping_clock report $i good.json --command ./worker -j 1 --time 30m --shard $i/3; done
   $ raftsim merge 2 | pick Missing
   Missing: shards 1, 3 of 3
   [1]

@@ -1,5 +1,5 @@
 quick_needs = [raftsim, unrepeatable, tick, tick_without_no_op, strange,
-  variant_nodes, native_programs]
+  jumping_clock, variant_nodes, native_programs]
 command_needs = quick_needs + [libraft.found() ? libraft_node : [],
   etcd_missing == '' ? [etcd_library, etcd_node] : []]
 
@@ -43,18 +43,6 @@ test('python_kit', raftsim,
   suite: ['commands_long', 'long'],
   timeout: 0,
 )
-
-# So does the one in C++, with its state and as a black box.
-foreach way : has_native and has_cpp ? ['with_state', 'black_box'] : []
-  test('native_kit_' + way, raftsim,
-    args: ['test', '--node', nodes_folder / 'nodes/native' / way + '.json', '--runs', '80',
-      '--rules', '--failures', meson.current_build_dir() / 'native_kit_' + way],
-    depends: native_programs,
-    is_parallel: false,
-    suite: ['commands_long', 'long'],
-    timeout: 0,
-  )
-endforeach
 
 test('python_kit_shrinks', raftsim,
   args: ['shrink', 'test/figure-8', '--portable', '--node',

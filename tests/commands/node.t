@@ -109,7 +109,7 @@ libraft knows no time below a millisecond.
   raftsim: ../build/tests/abi.so: it was built for node interface 2, but this raftsim has 1
   [3]
 
-## It stops a node that never lets time advance, or floods the network (long)
+## It stops a node that never lets time advance, or floods the network (all)
 
   $ slow
   $ run good.json --node $nodes/stuck.so | pick -o 'virtual time does not advance' | uniq

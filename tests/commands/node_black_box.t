@@ -130,7 +130,7 @@ A black box shows nothing but the results of its service. complete.py is one wit
   $ run writes.json '' --set duration=50ms | pick '^/duration'
   /duration: no write was answered with OK in this time, so no fault met a cluster that was seen to work
 
-## test passes a correct one, and says what it could not test (long)
+## test passes a correct one, and says what it could not test (all)
 
   $ raftsim test --runs 75 -qv --node "$box forwards hints" >out; pick 'not tested|^PASSED' <out | cut -d'(' -f1 | squeeze
   figure-8 not tested it needs state that a black box hides
@@ -140,7 +140,7 @@ A black box shows nothing but the results of its service. complete.py is one wit
   $ says 'This is a black box' <out
   This is a black box
 
-## test does not pass one that serves only when the faults are over (long)
+## test does not pass one that serves only when the faults are over (all)
 
   $ raftsim test --runs 66 -qv --node "$box late" >out
   [1]
@@ -149,7 +149,7 @@ A black box shows nothing but the results of its service. complete.py is one wit
   UNDECIDED
   In most runs, no write was answered with OK before the faults ended, so they tested little
 
-## test finds each defect (long)
+## test finds each defect (all)
 
   $ for defect in stale-reads early-ok never-syncs acks-early needs-all; do
   >   raftsim test --runs 75 -j 1 -qv --stop-after 1 --no-shrink --node "$box $defect" | pick -o '^\[1\] [^,]*'
@@ -161,7 +161,7 @@ A black box shows nothing but the results of its service. complete.py is one wit
   [1] STALLS: progress.minority_not_tolerated
   [1]
 
-## A failure is saved, replayed, shrunk and drawn (long)
+## A failure is saved, replayed, shrunk and drawn (all)
 
   $ run power.json never-syncs --failures saved >/dev/null
   [1]

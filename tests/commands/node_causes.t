@@ -105,7 +105,7 @@ Without debug information, the address tells them apart.
   $ cause --node my_node.py | sed 's/py:[0-9]*/py:N/'
   crashed: AssertionError in my_raft.py:N|node 1|campaign
 
-## With the Python kit, a test ends at the first hang, and shows its stack and its lines (long)
+## With the Python kit, a test ends at the first hang, and shows its stack and its lines (all)
 
   $ cp ../tools/nodes/python/example/*.py .
   $ sed -i 's/^    def on_request_vote.*/&\n        print("asked")\n        for _ in iter(int, 1): pass/' my_raft.py

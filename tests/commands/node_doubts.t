@@ -1,9 +1,6 @@
 Exit code 2 is for a file that never worked. Once a run without faults shows that it works, an
 oddity is a finding or nothing. The mistakes that are refused are in node_python.t and node_service.t.
 
-  $ if /usr/bin/python3 -S -c 'import sys; assert sys.version_info >= (3, 11)' 2>/dev/null; then
-  >   mkdir .bin; ln -s /usr/bin/python3 .bin; PATH=$PWD/.bin:$PATH
-  > fi
   $ cp ../tests/python/{threaded,store,store_raft,threaded_raft}.py .
   $ run() {
   >   raftsim run "${@:2}" --node "./$1" >out 2>&1; echo "exit code $?"

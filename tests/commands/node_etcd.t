@@ -22,7 +22,7 @@ etcd's Raft library as a node, where Go was there to build it.
   > done | grep -c 'AS EXPECTED'
   9
 
-## It is held to the rules that it shows (long)
+## It is held to the rules that it shows (all)
 
 It shows what came of several messages late, and changes members at the commit: neither
 is held against it. What it does wrong is.
@@ -70,7 +70,7 @@ See scenarios/etcd/README.md.
   panic: runtime error: invalid memory address or nil pointer dereference
   [3]
 
-## It is built with the library of a module, and with no other (long)
+## It is built with the library of a module, and with no other (all)
 
   $ needs_etcd
   $ mkdir app fork && printf 'module app\ngo 1.19\n' >app/go.mod
@@ -84,7 +84,7 @@ See scenarios/etcd/README.md.
   $ { build etcd.so.go || true; } | pick -o 'fork/raft.go.*'
   fork/raft.go:1:23: undefined: nothing
 
-## It repeats a run (long)
+## It repeats a run (all)
 
 Its timeouts come from the seed, and no order from a map in Go: alone, after other runs,
 and in workers.

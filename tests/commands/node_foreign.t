@@ -3,7 +3,7 @@ Another Raft, the toy of tests/nodes, behind an adapter.
   $ tick() { raftsim run --details "$@" --node ../build/tests/tick.so 2>&1; }
   $ run() { tick "../scenarios/$1.json" "${@:2}"; }
 
-## It keeps its promises through elections, conflicts, crashes, disks and clocks (long)
+## It keeps its promises through elections, conflicts, crashes, disks and clocks (all)
 
   $ slow
   $ for name in bad-network bridge clock-drift clogged-link corrupt-majority disk-full \

@@ -128,7 +128,7 @@ vote counts once the voter is at rest, and by then it may have made a second lea
   system: hosts [127.0.0.1/8] [127.0.0.1] <nil>
   AS EXPECTED (--node './odd system')
 
-## The calls of golang.org/x/sys are simulated too, or refused (long)
+## The calls of golang.org/x/sys are simulated too, or refused (all)
 
   $ test -d /usr/share/gocode/src/golang.org/x/sys/unix || exit 80
   $ mkdir mine && cat >mine/main.go <<'END'
@@ -259,7 +259,7 @@ One place is one cause, whatever the state in its text. That of an assertion is 
   raftsim: --node './odd raw': the program uses syscall.RawSyscall6 (system call 291), which raftsim cannot simulate. Leave it out under the build tag raftsim
   raftsim: --node './odd dials': the program connects to port 7099, which belongs to no node. Give it the addresses of Node.Address, or set Options.NodeOfPort or NodeOfHost
 
-## A goroutine that never blocks is shown with its stack (long)
+## A goroutine that never blocks is shown with its stack (all)
 
   $ build $rafts/odd -o odd
   $ RAFTSIM_STEP_SECONDS=2 refused run idle.json --node './odd spins' | pick -o 'has a thread .* without blocking|odd/main.go' | uniq
@@ -291,7 +291,7 @@ One place is one cause, whatever the state in its text. That of an assertion is 
   raft.go
   raftsim.go
 
-## A library with RawNode and Ready passes, unless its loop does not wait for the disk (long)
+## A library with RawNode and Ready passes, unless its loop does not wait for the disk (all)
 
   $ test -d /usr/share/gocode/src/go.etcd.io/etcd/raft || exit 80
   $ run faults.json --node ../tests/nodes/rawnode --double-check 1 | tail -n 1
@@ -313,7 +313,7 @@ One place is one cause, whatever the state in its text. That of an assertion is 
   $ echo 'type Newer int' >>fork/library.go; fails mine
   ./newer.go:4:9: undefined: nothing
 
-## A module that is not downloaded is taken from GOPATH, and is named by each verdict (long)
+## A module that is not downloaded is taken from GOPATH, and is named by each verdict (all)
 
   $ module mine 'require example.invalid/logger v1.0.0'
   $ library libraries/src/example.invalid/logger '_ "example.invalid/rotate"'
@@ -336,7 +336,7 @@ The program now comes from the cache.
   $ run idle.json --node ./built | tail -n 1
   AS EXPECTED (--node ./built, with substituted libraries: example.invalid/logger from GOPATH instead of v1.0.0; example.invalid/rotate from GOPATH)
 
-## A module that has been downloaded takes the place of its substitute (long)
+## A module that has been downloaded takes the place of its substitute (all)
 
   $ module mine 'require example.invalid/logger v1.0.0'
   $ library libraries/src/example.invalid/logger; library libraries/src/example.invalid/rotate
@@ -347,7 +347,7 @@ The program now comes from the cache.
   $ run idle.json --node ./mine | tail -n 1
   AS EXPECTED (--node ./mine, with a substituted library: example.invalid/rotate from GOPATH)
 
-## A library of Debian is named with its version (long)
+## A library of Debian is named with its version (all)
 
   $ test -d /usr/share/gocode/src/github.com/mattn/go-isatty || exit 80
   $ module mine 'require github.com/mattn/go-isatty v0.0.1'
@@ -368,7 +368,7 @@ The replacement does not compile: by itself, and behind another module that is m
   $ fails mine
   fork/library.go:2:9: undefined: nothing
 
-## Nor is it in the other ways to replace a module (long)
+## Nor is it in the other ways to replace a module (all)
 
 The replacement is built with a substitute for a module that it needs, and again when it has changed.
 
@@ -461,7 +461,7 @@ A library in vendor/ does not compile.
   $ GOROOT=$PWD/other refused build $rafts/raft | pick -o 'is refused.*'
   is refused, because raftsim cannot confirm that its runs are reproducible: its runtime/proc.go does not have exactly one "newm(sysmon, nil, -1)"
 
-## A Go whose runs differ is refused (long)
+## A Go whose runs differ is refused (all)
 
 Here the probe draws from the real clock, by a system call that the kit does not see.
 

@@ -84,7 +84,7 @@ The effects of a State do not reach the run.
   $ refused raftsim build-go mine | pick -o ':[0-9]*: undefined.*'
   :44: undefined: nothing
 
-## A finding in a solution of the lab leads to its statement (long)
+## A finding in a solution of the lab leads to its statement (all)
 
   $ wrong() { rm -rf wrong found; cp -r ../tests/nodes/lab/ wrong; sed -i "$2" "wrong/raft/$1"; }
   $ lines() { sed -En 's/^ +> +[0-9]+ +//p; s/^ +(Guilty step: Node) [0-9]/\1/p; s/.*(which its restart|holds the lock).*/\1/p'; }
@@ -177,13 +177,13 @@ A restart does not lose a vote that the node has never recorded.
   committed beyond the end of its log
   line: s.commit = len(s.log)
 
-## A deviation has its statement, and a setter does not join two defects (long)
+## A deviation has its statement, and a setter does not join two defects (all)
 
-With this rate of loss, one of the first runs commits an entry of an old term without harm.
+With this rate of loss, one of the first runs commits an entry of an old term without harm. The harm of an attack is waived.
 
   $ cp -r ../tests/nodes/lab/ wrong; sed -i 's/; batch.Settled < end {/; false {/' wrong/raft/replication.go
   $ raftsim build-go wrong -o lab 2>/dev/null
-  $ raftsim test --node './lab figure-8' --runs 10 --set network.drop=3% -j 1 -qv --no-shrink |
+  $ raftsim test --node './lab figure-8' --runs 10 --set network.drop=3% --allow leader_completeness -j 1 -qv --no-shrink |
   >     sed -En '/raftsim held a thread/,/^ +>/d
   >         s/^\[[0-9]\] ([A-Za-z]+).*/\1/p; s/^ +> +[0-9]+ +//p; s/.*called from.* (Raft.(count|Extend))/\1/p'
   UNSAFE
@@ -192,9 +192,10 @@ With this rate of loss, one of the first runs commits an entry of an old term wi
   deviates
   r.settled = index
   Raft.count
+  allowed
   [1]
 
-## A refusal is not taken for an acknowledgement if all requests get it (long)
+## A refusal is not taken for an acknowledgement if all requests get it (all)
 
   $ cp -r ../tests/nodes/lab/ wrong; sed -i 's/isChecked && r.epochAt/isChecked || r.epochAt/' wrong/raft/replication.go
   $ raftsim run test/churn --portable --node wrong --json 2>/dev/null | tee report | pick -o '"check":"[a-z_]*' | uniq

@@ -16,10 +16,10 @@ A Raft in Go whose steps end in the middle of a change, and whose service answer
   $ verdict '' busy.json --seeds 1..6
   as_expected
 
-## It is not accused in any topic (long)
+## It is not accused in any topic (all)
 
-  $ raftsim test --node ./orders --runs 100 --rules 2>/dev/null | tail -n 1
-  PASSED: 100 runs (--node ./orders)
+  $ raftsim test --node ./orders --runs $(effort required 100) --rules 2>/dev/null | tail -n 1
+  PASSED: * runs (--node ./orders) (glob)
 
 ## A leader that takes a higher term and goes on leading is found (all)
 

@@ -26,7 +26,7 @@ A build without modules keeps what go.mod says about the version of Go.
   $ tell() { refused raftsim run first-election --portable --node "./${1:-mine/node}" | pick -o 'status .*'; }
   $ with() { printf '%s\n' 'module example.invalid/mine' 'require example.invalid/library v1.0.0' "$@" >mine/go.mod; tell; }
 
-## Each module keeps its language, and the main one decides the defaults of GODEBUG (long)
+## Each module keeps its language, and the main one decides the defaults of GODEBUG (all)
 
   $ with 'go 1.22.0'
   status 200, own loop shares: false, library's: true
@@ -42,7 +42,7 @@ A workspace takes the module's place, and a comment in the program comes before 
   $ sed -i '1i//go:debug httpmuxgo121=1' mine/node/main.go; tell
   status 404, own loop shares: true, library's: true
 
-## Without a go.mod, the defaults are those of the Go that builds (long)
+## Without a go.mod, the defaults are those of the Go that builds (all)
 
   $ mv mine libraries/src/example.invalid; tell libraries/src/example.invalid/mine/node
   status 200, own loop shares: false, library's: true

@@ -85,7 +85,7 @@ Since version 1.3.10 such a node does not campaign, and the other one lacks an e
   "headline":"A follower did not catch up in time"
   [1]
 
-## A copy of the adapter in a module runs the library that the module names (long)
+## A copy of the adapter in a module runs the library that the module names (all)
 
   $ mkdir -p app fork && cp -RL ../tools/nodes/go/hashicorp app/node && cp $library/*.go fork
   $ echo 'module github.com/hashicorp/raft' >fork/go.mod
@@ -118,7 +118,7 @@ See scenarios/hashicorp/README.md.
   which is not a majority of 1, 2
   $ [ -n "$(left_out view)" ] || { raftsim view kept/*.json -o page.html >/dev/null 2>&1 && test -s page.html; }
 
-## A failure is shrunk (long)
+## A failure is shrunk (all)
 
   $ raftsim shrink grows.json --node hashicorp -j 1 -o small.json >/dev/null 2>&1
   $ run small.json | pick '^FAILED'

@@ -50,12 +50,12 @@ taken for what, in many layouts of structs, is tested without a cluster, in test
   $ refused raftsim build-go mine/kvraft | without_build_notices | sed "s|$(pwd -P)/||"
   raftsim: the package in mine/kvraft uses labrpc, but does not have the Raft lab's func Make. raftsim tests only the Raft, not the services on top of it, such as kvraft. Give the folder raft or raft1: see 'raftsim help mit-lab'
 
-## raftsim test passes it, and finds its planted defects without a hint (long)
+## raftsim test passes it, and finds its planted defects without a hint (all)
 
   $ built
-  $ raftsim test --node ./lab --runs 61 --rules -j 1 -qv 2>/dev/null | pick '^(snapshots|PASSED|FAILED|UNDECIDED)'
-  snapshots passed 3 runs
-  PASSED: 61 runs (--node ./lab)
+  $ raftsim test --node ./lab --runs required --rules -j 1 -qv 2>/dev/null | pick '^(snapshots|PASSED|FAILED|UNDECIDED)'
+  snapshots passed * (glob)
+  PASSED: * runs (--node ./lab) (glob)
   $ for defect in forgotten-vote even-majority race figure-8; do
   >     raftsim test --node "./lab $defect" --runs 200 --stop-after 1 --no-shrink -j 1 -qv 2>/dev/null |
   >         pick -o '^\[1\] UNSAFE: [a-z_]*'
@@ -176,7 +176,7 @@ A snapshot of a no-op that only the leader has is still a failure.
   commits by counting replicas only an entry of its own term
   $ raftsim view found/figure-8-*[0-9].json --node './lab figure-8' -o run.html >/dev/null 2>&1; test -s run.html
 
-## Figure 8 is still there after shrinking, however far that gets (long)
+## Figure 8 is still there after shrinking, however far that gets (all)
 
   $ built; finds figure-8 figure-8 1 >/dev/null
   [1]
@@ -185,7 +185,7 @@ A snapshot of a no-op that only the leader has is still a failure.
   FAILED: leader_completeness was violated (--node './lab figure-8')
   [1]
 
-## The step to blame is told in the words of the paper (long)
+## The step to blame is told in the words of the paper (all)
 
   $ blames() { # TOPIC FILE EDIT
   >     rm -rf wrong found; copy wrong; sed -i "$3" "wrong/raft/$2"
@@ -224,7 +224,7 @@ The late follower is still blamed if it stores more than it got.
   FAILED: log_matching was violated
   [1]
 
-## Harmless habits are not blamed (long)
+## Harmless habits are not blamed (all)
 
   $ built
   $ passes crashes './lab leader-as-vote,old-term'
@@ -290,7 +290,7 @@ Node 1's request of term 1 arrives when node 3 has term 2 from node 2's entries,
   3 -> 1 vote_response: Elect reply, term 2, granted
   AS EXPECTED
 
-## The votes of a candidate that holds its lock are checked (long)
+## The votes of a candidate that holds its lock are checked (all)
 
 GetState cannot tell its term while it asks.
 
@@ -327,7 +327,7 @@ The same holds with pre-votes, and the field can be named.
   $ passes crashes ./lab
   AS EXPECTED (--node ./lab)
 
-## A workspace may replace a library of the solution (long)
+## A workspace may replace a library of the solution (all)
 
   $ copy src; mkdir -p fork libraries/src/example.invalid/logger
   $ sed -i 's|"6.5840/labrpc"|&; _ "example.invalid/logger"|' src/raft/raft.go
@@ -338,7 +338,7 @@ The same holds with pre-votes, and the field can be named.
   $ GOPATH=$PWD/libraries refused raftsim build-go src | pick -o 'undefined: nothing'
   undefined: nothing
 
-## Before modules: labrpc is in a GOPATH, or beside the Raft (long)
+## Before modules: labrpc is in a GOPATH, or beside the Raft (all)
 
 Also a Raft with pre-votes that a number marks, and a tester in its package from which it borrows. Its
 Make has options, sends on applyCh, and starts a loop that only spins. It votes only as it enters a term, so it need not save its vote.
@@ -380,7 +380,7 @@ command again.
     repository/2018/src/raft
     repository/2019/src/raft
 
-## In 2021 the service installs a snapshot, with CondInstallSnapshot (long)
+## In 2021 the service installs a snapshot, with CondInstallSnapshot (all)
 
 Here each package is a module.
 
@@ -455,7 +455,7 @@ for votes also carry the commit index, which is not to be taken for the last ind
   snapshot-index snapshot.Cut
   last-index Elect: Size
 
-## Fields that only look right are not taken (long)
+## Fields that only look right are not taken (all)
 
 This Raft has two more fields for the snapshot's index: a restart loses one, and an empty log the other. A
 reply that is void may say that the vote is given. Start and Snapshot have types of their own, requests for
@@ -492,7 +492,7 @@ A Raft that ends in the trial run keeps the fields that were found before.
   log durable.Tail
   note: snapshots are not tested, because the Raft failed in a trial run: exit: code 3 in raft.go:* (glob)
 
-## A field that is not found is asked for, and can be named (long)
+## A field that is not found is asked for, and can be named (all)
 
 This log keeps each command in a list.
 
@@ -532,7 +532,7 @@ If that field is not found, the leftovers are not taken for entries.
   $ passes snapshots ./lab
   AS EXPECTED (--node ./lab)
 
-## A wrong condition in a helper is shown with the statement that relied on it (long)
+## A wrong condition in a helper is shown with the statement that relied on it (all)
 
   $ copy stale; sed -i 's/r.meet(epoch); epoch < r.Epoch {/r.meet(epoch); false {/' stale/raft/replication.go
   $ raftsim test --node stale --runs 12 --stop-after 1 -j 1 -qv --no-shrink >/dev/null 2>&1

@@ -1,9 +1,6 @@
 State that does not heal: keys that are written once, appends and deletes. What the check makes of each answer is
 tested in tests/sim/clients/test_clients_lasting.c.
 
-  $ if /usr/bin/python3 -S -c 'import sys; assert sys.version_info >= (3, 11)' 2>/dev/null; then
-  >   mkdir .bin; ln -s /usr/bin/python3 .bin; PATH=$PWD/.bin:$PATH
-  > fi
   $ cp ../tests/python/*_raft.py ../tests/python/compacting.py .
   $ sed '/def append/,+5d' compacting.py >plain.py
   $ found='the (append of|value) v[0-9]+ [a-z ]*|read no value|AS EXPECTED'
@@ -91,13 +88,13 @@ Nor is one that the file uses itself.
   AS EXPECTED
   appended wrote
 
-## A call that never works is a mistake in the file (long)
+## A call that never works is a mistake in the file (all)
 
   $ sed 's/return self.write(key, "")/return False/' compacting.py >deaf.py
   $ calm; sed -i 's/"1s"/"4s"/' calm.json; refused raftsim run calm.json --node ./deaf.py | unwrap | pick -o 'writes work[^.]*'
   writes work, but no delete has been answered with OK
 
-## One scenario of the floor finds each defect of a snapshot (long)
+## One scenario of the floor finds each defect of a snapshot (all)
 
   $ floor() { run ../scenarios/test/installed-state.json --portable --seed 1 --node "$@"; }
   $ floor ./compacting.py

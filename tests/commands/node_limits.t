@@ -35,7 +35,7 @@ The node misbehaves after its start, so that a worker meets the limit.
   > }
   $ said() { refused raftsim "$@" idle.json --node mine.json | pick -o 'node 1 has (a|more) [^,]*|raise --max-memory|^Repeat'; }
 
-## A thread that never blocks is a finding, and a sweep goes on after it (long)
+## A thread that never blocks is a finding, and a sweep goes on after it (all)
 
   $ starts clock; RAFTSIM_STEP_SECONDS=1 raftsim sweep idle.json --node mine.json --seeds 1..2 -j 1 2>&1 |
   >   pick -o 'seed [12]: node 1: the program has a thread that has run for 1 s'
@@ -49,7 +49,7 @@ The node misbehaves after its start, so that a worker meets the limit.
   without blocking, and is slowed down
   AS EXPECTED
 
-## It is saved, each command shows its stack, and a replay confirms the repair (long)
+## It is saved, each command shows its stack, and a replay confirms the repair (all)
 
   $ [ -z "$(left_out debugger)" ] || exit 80
   $ starts spin; export RAFTSIM_STEP_SECONDS=1
@@ -84,7 +84,7 @@ The node misbehaves after its start, so that a worker meets the limit.
         7 node 1 has used more than raftsim's limit of 100 MiB of memory. RAFTSIM_MEMORY_MIB sets this limit.
   $ find . -name '*.html' -o -path './f/*'
 
-## The size of the disk and a worker's memory are raftsim's own limits (long)
+## The size of the disk and a worker's memory are raftsim's own limits (all)
 
   $ unless_sanitized; starts disk; said run
   node 1 has more than 512 MiB of data in its files

@@ -1,8 +1,5 @@
 The Python kit and the native glue pass on changes of the members and transfers.
 
-  $ if /usr/bin/python3 -S -c 'import sys; assert sys.version_info >= (3, 11)' 2>/dev/null; then
-  >   mkdir .bin; ln -s /usr/bin/python3 .bin; PATH=$PWD/.bin:$PATH
-  > fi
   $ export PYTHONPATH=$(cd ../tests/python && pwd) PYTHONDONTWRITEBYTECODE=1
   $ export XDG_CACHE_HOME=$PWD/.cache
   $ cp ../tests/python/changing.py .

@@ -70,15 +70,15 @@ calls are compared with Linux's in tests/probes. RAFTSIM_NODES selects a kit tha
   $ verdict test/elections --portable --rules --set nodes=4
   AS EXPECTED
 
-## The correct Raft passes the floor and the swarms after it (long)
+## The correct Raft passes the required runs, with its state and as a black box (all)
 
   $ slow; for kind in with_state black_box; do
-  >   settings $kind; raftsim test --node mine.json --runs 200 -qv 2>/dev/null | pick -o '^[A-Z]+: [0-9]+ runs'
+  >   settings $kind; raftsim test --node mine.json --runs $(effort required 200) --rules -q 2>/dev/null | tail -n 1
   > done
-  PASSED: 200 runs
-  PASSED: 200 runs
+  PASSED: * runs (--node mine.json) (glob)
+  PASSED: * runs (--node mine.json) (glob)
 
-## A race between two locks is found (long)
+## A race between two locks is found (all)
 
   $ coups=$(for n in {0..39}; do echo "{\"at\": \"$((25 * n))ms\", \"expire_timer\": $((n % 3 + 1))}"; done)
   $ scenario '"workload": {"clients": 12, "sessions": false, "timeout": "20ms"},
@@ -243,7 +243,7 @@ The same holds in a sweep, which saves no failure.
   child processes
   $ find . -path './saved/*.json'
 
-## A loop that counts without calls is a finding (long)
+## A loop that counts without calls is a finding (all)
 
   $ trick loop; RAFTSIM_STEP_SECONDS=1 run idle.json | unwrap | pick -o 'has a thread .* without blocking'
   has a thread that has run for 1 s (RAFTSIM_STEP_SECONDS) without blocking
@@ -452,7 +452,7 @@ Its lines may end in CR LF, and an empty one does not end the log.
   An acknowledged write was lost
   not synced: data in raft-
 
-## A failure is shrunk (long)
+## A failure is shrunk (all)
 
   $ shrunk() {
   >   finds "$1" no_fsync power.json --failures "$1"

@@ -99,7 +99,7 @@ The length that the message offers shows the failure.
   [1] BROKEN
   [3]
 
-## A black box is told its limit too, and a defect that does not depend on it is reported (long)
+## A black box is told its limit too, and a defect that does not depend on it is reported (all)
 
   $ error floor black_box short_only
   without any fault, a command of 32 characters works, but one of 34 does not. If that is the server's limit, add "max_command_length": 32. If it should take all of raftsim's commands, give 340 to see how it fails.

@@ -170,7 +170,7 @@ It has not begun to listen, so no wait is long enough to blame the port.
   a thread may be spinning, because it has read the clock, taken locks or retried calls for an election timeout without blocking: in node 2. It is at ends.c:N, in end, called from ends.c:N, in main
   AS EXPECTED
 
-## An endless loop is a finding with its place (long)
+## An endless loop is a finding with its place (all)
 
   $ needs_places
   $ settings './ends loop'; RAFTSIM_STEP_SECONDS=1 run | sed 's,/[^ ]*/,,g; s/:[0-9][0-9]*/:N/g' | pick -o 'ends.c:N, in .*'

@@ -192,7 +192,7 @@ It shows what the program has printed and tried, also in a report.
   The test stopped after a first run without faults: client program 1 printed no
   line that matches its "success", so the run does not count. It tried
   127.0.0.1:PORT, 127.0.0.1:PORT, 127.0.0.1:PORT. Its last line was: first line
-  UNDECIDED: 0 runs; 16 topics not reached (--node mine.json)
+  UNDECIDED: 0 runs; * topics not reached (--node mine.json) (glob)
   [1]
   $ members idle_start <report.json | pick -o 'printed no line'
   printed no line

@@ -61,7 +61,7 @@ differs, so each line that is named also shows that tracing has not changed the 
   $ strip -o stripped guilty; guilty commit stripped
   The rule
 
-## The search gives up after too many instructions, and is not taken for a hang (long)
+## The search gives up after too many instructions, and is not taken for a hang (all)
 
   $ RAFTSIM_STEP_SECONDS=2 guilty commit,late
   The rule
@@ -74,7 +74,7 @@ differs, so each line that is named also shows that tracing has not changed the 
   $ first_failure raft.json test/partitions
   at self.vote = candidate;
 
-## An optimized Raft in C++ with many threads (long)
+## An optimized Raft in C++ with many threads (all)
 
   $ c++ -std=c++17 -O2 -g -pthread -I.. -I$native ../tests/nodes/native/{connection,glue,raft,server,storage}.cc -o server
   $ finds() { sed '1a"environment": {"DEFECT": "'$1'"},' $native/with_state.json >mine.json; first_failure mine.json "${@:2}"; }

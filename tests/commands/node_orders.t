@@ -1,9 +1,6 @@
 A Raft whose steps end in the middle of a change. tests/tools/program/test_view_assignments.c generates
 each order without a program; here real threads make them.
 
-  $ if /usr/bin/python3 -S -c 'import sys; assert sys.version_info >= (3, 11)' 2>/dev/null; then
-  >   mkdir .bin; ln -s /usr/bin/python3 .bin; PATH=$PWD/.bin:$PATH
-  > fi
   $ cp ../tests/python/{any_order,compacting,threaded,compacting_raft,lossy_raft,store_raft,threaded_raft}.py .
   $ sed -i '/def append/,+5d' compacting.py # The seeds below were chosen without appends and deletes.
   $ scenario '"nodes": 3, "workload": {"clients": 2, "rate": "30/s", "sessions": false},

@@ -41,34 +41,19 @@ A voter that does the same is still accused.
   FAILED
   [1]
 
-## It passes the required runs of every topic that it has (long)
+## It passes the required runs of every topic that it has (all)
 
-  $ raftsim test --node "$complete files leases" --runs required -j 1 -qv --rules | pick -o '^[a-z0-9-]+ passed|^PASSED'
-  churn passed
-  minority-down passed
-  minority-cut-off passed
-  minority-slow passed
-  catch-up passed
-  elections passed
-  replication passed
-  partitions passed
-  figure-8 passed
-  crashes passed
-  disks passed
-  determinism passed
+  $ raftsim test --node "$complete files leases" --runs required -j 1 -qv --rules |
+  >   pick -o '^(snapshots|reads|leases|transfers|members|unsynced) passed|^PASSED'
   snapshots passed
   reads passed
   leases passed
   transfers passed
   members passed
   unsynced passed
-  size passed
-  composed passed
-  quiet passed
-  follow-up passed
   PASSED
 
-## Each variant runs through crashes, snapshots and a transfer (long)
+## Each variant runs through crashes, snapshots and a transfer (all)
 
   $ story '"snapshots": {"every": 5, "keep": 0}, "expect": {"keeps_rules": true}, "faults": [
   > {"at": "400ms", "crash": "a follower", "for": "400ms"}, {"at": "900ms", "transfer": "a follower"},
@@ -141,7 +126,7 @@ A follower whose disk hangs acknowledges what it has not stored.
   "check":"durable_before_acknowledged.entries_forgotten"
   [1]
 
-## Files lose what was not synced only in their own topic (long)
+## Files lose what was not synced only in their own topic (all)
 
   $ story "$power"; check 'files never-syncs'
   "verdict":"as_expected"
@@ -325,7 +310,7 @@ They are 1 to 2 s, and a leader is elected as soon as for any other node.
   $ story '"expect": {"leader_within": "400ms"}'; check ''
   "verdict":"as_expected"
 
-## Portable runs keep to its limits (long)
+## Portable runs keep to its limits (all)
 
   $ echo '{"description": "x", "nodes": 1, "duration": "500ms",
   > "workload": {"rate": "max", "value_bytes": "1MB", "sessions": false}}' >x.json

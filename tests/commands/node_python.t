@@ -1,11 +1,6 @@
 The Python kit: Rafts with threads, sockets and files. What it makes of each value of the user's
 class is tested without a cluster, in tests/kits/python.
 
-The distribution's Python starts several times as fast as one behind a script of pyenv.
-
-  $ if /usr/bin/python3 -S -c 'import sys; assert sys.version_info >= (3, 11)' 2>/dev/null; then
-  >   mkdir .bin; ln -s /usr/bin/python3 .bin; PATH=$PWD/.bin:$PATH
-  > fi
   $ threaded=../tests/python/threaded.py
   $ run() { raftsim run "$1" --node "${node:-$threaded}" "${@:2}" 2>&1; }
   $ python_with() { (cd ../tools/.. && . tools/setup.sh && python_with "$1"); }
@@ -54,7 +49,7 @@ The distribution's Python starts several times as fast as one behind a script of
   short.json
   threaded_raft.py
 
-## So does that of the newest Python (long)
+## So does that of the newest Python (all)
 
   $ python=$(for version in 3.{30..12}; do
   >   PYENV_VERSION=$version python$version -c 'import sys; print(sys.executable)' 2>/dev/null && break
@@ -62,13 +57,13 @@ The distribution's Python starts several times as fast as one behind a script of
   $ checks "$python" $all
   files holds machine holds clocks holds busy_loops holds chance holds threads holds tcp holds udp holds full_buffers holds closing holds epoll holds imports holds addresses holds http holds asyncio holds recovery holds AS EXPECTED
 
-## Flask, requests and RPyC work (long)
+## Flask, requests and RPyC work (all)
 
   $ python=$(python_with 'flask, requests, rpyc') || exit 80
   $ checks "$python" flask rpyc
   files holds flask holds rpyc holds recovery holds AS EXPECTED
 
-## aiohttp, FastAPI and httpx work (long)
+## aiohttp, FastAPI and httpx work (all)
 
   $ python=$(python_with 'aiohttp, fastapi, httpx, uvicorn') || exit 80
   $ checks "$python" aiohttp fastapi
@@ -183,7 +178,7 @@ It is no sign of a defect if a timer is cancelled, or if an exception leaves a `
   2 True
   4 True
 
-## Other planted defects are found, and the Raft without them passes (long)
+## Other planted defects are found, and the Raft without them passes (all)
 
   $ finds figure_8 figure-8
   FAILED: leader_completeness was violated (--node ../tests/python/threaded.py)
@@ -203,7 +198,7 @@ It is no sign of a defect if a timer is cancelled, or if an exception leaves a `
   $ node=pysyncobj run pysyncobj/term-forgotten | tail -n 1
   AS EXPECTED: durable_before_acknowledged was violated (--node pysyncobj)
 
-## What else was found in PySyncObj (long)
+## What else was found in PySyncObj (all)
 
   $ python_with pysyncobj >/dev/null || exit 80
   $ node=pysyncobj run pysyncobj/commit-goes-back | tail -n 1
@@ -323,7 +318,7 @@ It logs them at once, and commits one at a time.
   ./cache
   scheduler.cpython
 
-## A failure is saved, replayed, explained and shown (long)
+## A failure is saved, replayed, explained and shown (all)
 
   $ export DEFECT=forgotten_vote
   $ scenario '"workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": 1},
@@ -411,7 +406,7 @@ Its text does not tell causes apart.
   $ glue 's/raft.term/raft.current_term/'
   state() raised AttributeError in mine.py:14 in state: 'Raft' object has no attribute 'current_term'. It is called as soon as start() blocks. If a constructor never returns, get its object with self.find('ClassName').
 
-## A value that was right at first and goes wrong later is a finding (long)
+## A value that was right at first and goes wrong later is a finding (all)
 
 `later` makes a follower do something when a request arrives and a condition holds.
 
@@ -484,7 +479,7 @@ Its text does not tell causes apart.
   $ starts 'import _socket; _socket.socket()'
   A real socket, as for TLS, cannot be simulated; it is used in mine.py:9 in start. Turn TLS off, and use the module socket.
 
-## A thread that never blocks is shown with its stack (long)
+## A thread that never blocks is shown with its stack (all)
 
   $ loop='import itertools, threading\n        def spin():\n            for _ in itertools.count(): pass'
   $ sed "s/^    def start(self):/&\n        $loop\n        threading.Thread(target=spin).start()/" $threaded >mine.py

@@ -1,8 +1,5 @@
 The files of the Python kit: their calls, the real files below them, and storages of a Raft.
 
-  $ if /usr/bin/python3 -S -c 'import sys; assert sys.version_info >= (3, 11)' 2>/dev/null; then
-  >   mkdir .bin; ln -s /usr/bin/python3 .bin; PATH=$PWD/.bin:$PATH
-  > fi
   $ export PYTHONPATH=$(cd ../tests/python && pwd) PYTHONDONTWRITEBYTECODE=1
 
 `lives` runs code in a node that is not a Raft: its first argument in the first life, and its
@@ -71,7 +68,7 @@ second one after each crash. `$early` runs before the lives, `$setup` in the fir
   $ python3 -m file_checks | wc -l
   8
 
-## So they do in Python 3.13, where a shelf survives a kill (long)
+## So they do in Python 3.13, where a shelf survives a kill (all)
 
   $ python=$(PYENV_VERSION=3.13 python3.13 -c 'import sys; print(sys.executable)' 2>/dev/null) || exit 80
   $ checks
@@ -159,7 +156,7 @@ The count may also be in another file.
   False True
   True True
 
-## A commit of sqlite3 is atomic under any power failure, and state() can read meanwhile (long)
+## A commit of sqlite3 is atomic under any power failure, and state() can read meanwhile (all)
 
   $ code='db = sqlite3.connect("db"); db.execute("pragma journal_mode=" + os.environ["journal"])
   > db.execute("create table if not exists t (x, filler)")
@@ -181,7 +178,7 @@ The count may also be in another file.
   $ seeds=1 verdict Sqlite .power.json
   Sqlite passes
 
-## What a power failure does to other storages is found (long)
+## What a power failure does to other storages is found (all)
 
   $ for storage in RenamesUnsynced NoFolderSync NoFlush SegmentsUnsorted MappedNoFlush \
   >     SqliteNormal SqliteJournalReturns TrustsLastLine; do
@@ -196,7 +193,7 @@ The count may also be in another file.
   SqliteJournalReturns: a property was violated
   TrustsLastLine: the program crashed
 
-## What a kill or an error does to them is found (long)
+## What a kill or an error does to them is found (all)
 
   $ for storage in TruncatesOnlyCopy RewritesAtStart IgnoresSyncError SqliteOneThread; do
   >   verdict $storage test/files
@@ -206,7 +203,7 @@ The count may also be in another file.
   IgnoresSyncError: a property was violated
   SqliteOneThread: the program crashed
 
-## Their correct twins pass the same runs (long)
+## Their correct twins pass the same runs (all)
 
   $ for storage in Whole Journal Segments Mapped Sqlite SqliteRollback; do
   >   verdict $storage test/unsynced; verdict $storage test/files

@@ -1,9 +1,6 @@
 The Python kit runs ordinary code: any version of Python, any import, and gRPC. The scripts are in
 tests/python/ordinary.
 
-  $ if /usr/bin/python3 -S -c 'import sys; assert sys.version_info >= (3, 11)' 2>/dev/null; then
-  >   mkdir .bin; ln -s /usr/bin/python3 .bin; PATH=$PWD/.bin:$PATH
-  > fi
   $ python_with() { (cd ../tools/.. && . tools/setup.sh && python_with "$1"); }
   $ scripts=../tests/python/ordinary python=python3
   $ scenario '"nodes": 1, "workload": {"clients": 0}, "expect": {"progress_within": "never"}' |
@@ -46,37 +43,37 @@ tests/python/ordinary.
   waiting_loop: True
   $ native language.py | diff simulated -
 
-## Python 3.12 works (long)
+## Python 3.12 works (all)
 
   $ same_with 3.12
   end: all were tried
   AS EXPECTED
 
-## Python 3.13 works (long)
+## Python 3.13 works (all)
 
   $ same_with 3.13
   end: all were tried
   AS EXPECTED
 
-## Python 3.14 works (long)
+## Python 3.14 works (all)
 
   $ same_with 3.14
   end: all were tried
   AS EXPECTED
 
-## Python 3.15 works (long)
+## Python 3.15 works (all)
 
   $ same_with 3.15
   end: all were tried
   AS EXPECTED
 
-## The newest Python after 3.15 works (long)
+## The newest Python after 3.15 works (all)
 
   $ same_with "$(for version in 3.{30..16}; do type python$version &>/dev/null && break; done; echo $version)"
   end: all were tried
   AS EXPECTED
 
-## Each module of Python, and each library that is installed, can be imported (long)
+## Each module of Python, and each library that is installed, can be imported (all)
 
   $ imports
   end: all were tried
@@ -220,7 +217,7 @@ A signal that ends the process is still a crash.
   aio_interface: (None, None, [('b', '2'), ('c', '3'), ('c', '4')])
   end: all probes have run
 
-## The real gRPC does the same (long)
+## The real gRPC does the same (all)
 
   $ python=$(python_with grpc) || exit 80
   $ native grpc_probes.py >real; tail -n 1 real
@@ -301,7 +298,7 @@ Node 2 is silent from 1 s to 10 s of the nodes' clocks.
   $ kit "$PWD/mine.py"
   channel: MagicMock
 
-## A correct Raft on gRPC passes, and a defect in it is found (long)
+## A correct Raft on gRPC passes, and a defect in it is found (all)
 
   $ python=$(python_with grpc_tools.protoc) || exit 80
   $ cp ../tests/python/{raft.proto,grpc_raft.py,threaded_raft.py} .
@@ -319,7 +316,7 @@ Node 2 is silent from 1 s to 10 s of the nodes' clocks.
   $ raftsim run first-election --portable --node ../tests/python/maelstrom.py 2>&1 | tail -n 1 | unnamed
   AS EXPECTED
 
-## Without that file, raftsim soon says what is wrong (long)
+## Without that file, raftsim soon says what is wrong (all)
 
   $ echo 'import sys; sys.stdin.read()' >silent.py
   $ raftsim run one.json --node 'python3 silent.py' 2>errors &

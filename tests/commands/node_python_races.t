@@ -1,9 +1,6 @@
 The marks of the Python kit: which lines have run, and threads that are held up without a lock.
 The places at which a thread may be held are tested in tests/kits/python.
 
-  $ if /usr/bin/python3 -S -c 'import sys; assert sys.version_info >= (3, 11)' 2>/dev/null; then
-  >   mkdir .bin; ln -s /usr/bin/python3 .bin; PATH=$PWD/.bin:$PATH
-  > fi
   $ cp ../tests/python/{racing,threaded}_raft.py .
   $ sed 's/threaded_raft import/racing_raft import Racing as/' ../tests/python/threaded.py >racing.py
   $ scenario '"host": {"preempts": true}, "workload": {"clients": 0}, "network": {"delay": "2ms"},

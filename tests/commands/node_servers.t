@@ -136,7 +136,7 @@ What packaged servers need of the native kit.
   folder_synced was broken
   [1]
 
-## A node cannot fill more memory than its machine has (long)
+## A node cannot fill more memory than its machine has (all)
 
   $ cat >greedy.c <<'END'
   > #include <stdlib.h>

@@ -1,9 +1,6 @@
 A Raft's own service and snapshots: what its writes and reads return is the history that is checked.
 What the Python kit makes of each returned value is tested in tests/kits/python.
 
-  $ if /usr/bin/python3 -S -c 'import sys; assert sys.version_info >= (3, 11)' 2>/dev/null; then
-  >   mkdir .bin; ln -s /usr/bin/python3 .bin; PATH=$PWD/.bin:$PATH
-  > fi
   $ cp ../tests/python/*_raft.py ../tests/python/store.py ../tests/python/compacting.py .
   $ run() { raftsim run --details "$@" --node "${node:-./store.py}" 2>&1 | unnamed; }
   $ explain() {
@@ -207,7 +204,7 @@ After many right values, that is the server's defect.
   $ mistake 's/call(\[key\])/call()/' | cut -d: -f1
   read() raised TypeError in store.py
 
-## A write and a read that never work are mistakes (long)
+## A write and a read that never work are mistakes (all)
 
   $ never() { sed -i "$1" store.py; refused run calm.json | pick -o 'no [a-z]* has[^.]*|[a-z]*\(\) r.*' | sed 's/:[0-9][0-9]*//' | uniq; }
   $ never 's/return Client(self.clients).call(\[key, value/Client(self.clients).call([key, value/'
@@ -267,7 +264,7 @@ After many right values, that is the server's defect.
   $ refused alone read immediate
   raftsim: --node 'python3 alone.py read immediate': /declare/service: "read" needs "write", and takes the place of the features "reads" and "leases"
 
-## A slow leader is not buried by retries, each of which is a new write (long)
+## A slow leader is not buried by retries, each of which is a new write (all)
 
   $ scenario '"workload": {"clients": 12, "rate": "max", "timeout": "5ms"}, "disk": {"fsync": "30ms"},
   >   "expect": {"progress_within": "10s"}' >slow.json
@@ -292,7 +289,7 @@ After many right values, that is the server's defect.
   FAILED: linearizability was violated
   [1]
 
-## 'raftsim test' finds each defect of the service in its first runs (long)
+## 'raftsim test' finds each defect of the service in its first runs (all)
 
   $ for defect in deposed_read follower_read dirty_read early_ok; do
   >   DEFECT=$defect raftsim test -q --runs 10 --stop-after 1 --no-shrink --node ./store.py >out 2>&1

@@ -86,7 +86,7 @@ If raftsim is the storage, the checksums are its own.
   0
   [1]
 
-## Correct Rafts pass with other sizes and durations (long)
+## Correct Rafts pass with other sizes and durations (all)
 
   $ slow; for setting in nodes=1 nodes=2 nodes=5 nodes=7 duration=200ms duration=5s raft.check_quorum=false; do
   >   echo $setting: $(raftsim test -qv --runs 140 --set $setting | tail -n 1 | sed 's/ (raftsim.*//')

@@ -50,7 +50,7 @@ What follows from the rows of options: their values, and where they are passed o
   run --json --seeds=1..2 --failures raftsim-failures -- good.json
   run --json --rules --max-steps=65536 --max-virtual-time=90000ms --double-check=2 --seeds=1..2 --guided --failures kept --max-alike=3 -- good.json
 
-## Every command that runs a scenario obeys --rules (long)
+## Every command that runs a scenario obeys --rules (all)
 
 The followers of this Raft commit one entry too early, which does no harm without faults.
 

@@ -46,7 +46,7 @@ is broken first.
   "failure":{"what":"expectation","kind":"/expect/commits_at_least, /expect/keeps_rules","rule":"one_vote"}
   [1]
 
-## A sweep counts each rule apart, and its reports name it (long)
+## A sweep counts each rule apart, and its reports name it (all)
 
   $ GITHUB_ACTIONS=true raftsim sweep s.json --node 'python3 both.py' --rules --seeds 1..8 --max-alike 1 --json report.json --junit junit.xml >told 2>&1
   [1]

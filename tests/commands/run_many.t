@@ -185,7 +185,7 @@ What came from standard input cannot be read again by a command alone.
   FAILED: an expectation was not met (raftsim's built-in library)
   [1]
 
-## It shows how far it is, on a terminal (long)
+## It shows how far it is, on a terminal (all)
 
 The bar stays on the last line until the end, so it is there when the command is killed.
 

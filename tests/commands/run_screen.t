@@ -105,7 +105,7 @@
   Leader Completeness not checked: no leader was elected after a commit
   other properties 5 held, 2 held in part, 5 not checked
   Not tested: its reads, its answers to clients and its state machine. raftsim
-  4 rules cannot be checked for this node; --details says why.
+  * rules cannot be checked for this node; --details says why. (glob)
   $ raftsim run s.json --no-checks | pick 'held|CHECKS'
   CHECKS WERE OFF (--no-checks): nothing was verified.
 

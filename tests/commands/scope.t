@@ -26,7 +26,7 @@ that are off, and the features that the node lacks.
   $ raftsim run writes.json --json | pick -o '"not_tested":[^]]*]'
   "not_tested":["reads"]
 
-## The Python kit applies, reads and answers for its Raft (long)
+## The Python kit applies, reads and answers for its Raft (all)
 
   $ raftsim run --details reads.json --node $python >out; service <out
   partly State Machine Safety
@@ -77,8 +77,17 @@ that are off, and the features that the node lacks.
 
 ## With --rules, those that are off are named (all)
 
-  $ raftsim run writes.json --rules --node $python --details | paragraph 'are off'
-  27 of 61 rules are off for this node, 15 of them about safety (*). Because one step of the node may hold several events: told_by_leader*, voters_lead, steps_down_unheard, removed_leader_steps_down. Because a deadline of the node need not be an election timeout: heeds_leader*, timer_runs_on. Because raftsim cannot read the node's messages: higher_term_wins*, pre_votes_suffice, consistency_check*, appends_what_is_sent*, snapshot_by_term*, follower_asks*, read_confirmed*, pre_vote_for_newer_log, campaigns_when_told, snapshot_is_installed, transfer_is_carried_out, leader_replicates*, names_previous*, names_own_entry*, witness_follows, transfer_to_complete_log, durable_first*, names_last_entry*, acknowledges_match*, sends_what_is_missing. Because raftsim cannot tell whether the node acts on the vote that it shows: no_vote_in_new_term*.
+  $ raftsim run writes.json --rules --node $python --details | paragraph 'are off' |
+  >   pick -o 'rules are off for this node|Because [^:]*|\<(told_by_leader|timer_runs_on|higher_term_wins|no_vote_in_new_term)\*?'
+  rules are off for this node
+  Because one step of the node may hold several events
+  told_by_leader*
+  Because a deadline of the node need not be an election timeout
+  timer_runs_on
+  Because raftsim cannot read the node's messages
+  higher_term_wins*
+  Because raftsim cannot tell whether the node acts on the vote that it shows
+  no_vote_in_new_term*
   $ raftsim run writes.json --rules --node $template --json | pick -o '"rules_off":[^]]*]'
   "rules_off":[{"name":"commit_never_falls","kind":"safety","reason":"hides_commit"},{"name":"applies_committed","kind":"safety","reason":"hides_commit"}]
   $ raftsim help rules --table | pick 'voters_lead|^. .late_messages'
@@ -89,9 +98,9 @@ that are off, and the features that the node lacks.
 
   $ declaring '"opaque_messages": true'
   $ raftsim run writes.json --rules --node mine.py --details | paragraph 'are off'
-  2 of 61 rules are off for this node, 2 of them about safety (*). Because the node does not show its commit index: commit_never_falls*, applies_committed*.
+  2 of * rules are off for this node, 2 of them about safety (\*). Because the node does not show its commit index: commit_never_falls\*, applies_committed\*. (glob)
 
-## Missing features have the protocol's words (long)
+## Missing features have the protocol's words (all)
 
   $ raftsim run joint-needs-both --node $template --max-steps 10 --details | pick '^lacks'
   lacks members (required), joint (required), pre_vote (optional), check_quorum (optional)

@@ -65,7 +65,7 @@ The topic `size`: large values, many waiting requests and a long lag.
   FAILED: progress was violated
   [1]
 
-## A Raft that cannot read a long record again (long)
+## A Raft that cannot read a long record again (all)
 
   $ cp ../tests/python/threaded{,_raft}.py .
   $ large() { raftsim run test/large-values --portable --node threaded.py | unnamed | pick '^(FAILED|AS EXPECTED)'; }

@@ -227,7 +227,7 @@ Node 3 campaigns on, and shows each new term a step before its role.
   $ DEFECT=even_majority raftsim explain --node threaded.py $churn | pick -o 'Guilty step: .*|In the source'
   Guilty step: Node 2 commits without a majority
 
-## The verdict, its JSON and JUnit, GitHub and a merged report have that line (long)
+## The verdict, its JSON and JUnit, GitHub and a merged report have that line (all)
 
   $ raft 's/self.commit = index/&  # <b>\x1b[31m/'; export DEFECT=even_majority
   $ GITHUB_ACTIONS=true raftsim test --node threaded.py --runs 2 -j 1 --set host.preempts=false -qv --json v.json --junit v.xml >out
@@ -274,6 +274,14 @@ Node 3 campaigns on, and shows each new term a step before its role.
   FAILED: 1 cause
   $ causes '[{}, dict(first_rule="own_term_commits", diagnosis=at(1))]'
   FAILED: 1 cause
+
+One statement that breaks two rules is one cause, unless it is a setter that two lines call.
+
+  $ called() { echo "dict(diagnosis=dict(at(1), rule='$1', statement=dict(at(1)['statement'], callers=[at($2)['statement']])))"; }
+  $ causes "[$(called majority_commits 5), $(called own_term_commits 5)]"
+  FAILED: 1 cause
+  $ causes "[$(called majority_commits 5), $(called own_term_commits 6)]"
+  FAILED: 2 cause
 
 The place of an answer does not join findings, because any defect may show there.
 

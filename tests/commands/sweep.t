@@ -105,7 +105,7 @@ Only more than was expected is a matter of size.
   $ raftsim help merge | unwrap | pick -o 'Missing shards and seeds are named\.'
   Missing shards and seeds are named.
 
-## It lists and saves only some failures that are alike (long)
+## It lists and saves only some failures that are alike (all)
 
 The report has all.
 
@@ -215,21 +215,26 @@ A worker that is killed while it saves a failure may leave a temporary file.
 
 ## It begins no batch after its time (all)
 
-  $ report() { sweep good.json "$@" --json -; }
-  $ report --time 300ms | pick -o '"by_time":true|"done":[^]]*\]\]'
+`ends_at SEED` sweeps with a time that ends when this seed is reported.
+
+  $ ends_at() {
+  >   worker "$1" 'touch jump; pass'
+  >   with_jumping_clock sweep good.json --command ./worker -j 1 --time 30m "${@:2}"
+  > }
+  $ ends_at 30 --json - | pick -o '"by_time":true|"done":[^]]*\]\]'
   "by_time":true
-  "done":\[\["1","\d*[50]"\]\] (re)
-  $ report --time 300ms --start-from 101 | pick -o '"done":[^]]*'
-  "done":\[\["101","\d*[50]" (re)
-  $ report --time 300ms --shard 2/3 -j 2 | pick -o '"done":[^]]*\][^]]*'
-  "done":[["26","50"],["101","125"
+  "done":[["1","50"]]
+  $ ends_at 110 --start-from 101 --json - | pick -o '"done":[^]]*\]\]'
+  "done":[["101","125"]]
+  $ ends_at 110 --shard 2/3 --json - | pick -o '"done":[^]]*\][^]]*\]\]'
+  "done":[["26","50"],["101","125"]]
 
 The seeds or the time end it, whichever comes first.
 
   $ sweep good.json --seeds 1..30 --time 1h | pick 'seeds as'
   good.json: 30 of 30 seeds as expected (1 to 30)
-  $ sweep good.json --seeds 1..100000000 --time 200ms --json r | pick 'not run'
-  good.json: not run: seeds * to 100000000 (glob)
+  $ ends_at 30 --seeds 1..100000000 --json r | pick 'not run'
+  good.json: not run: seeds 51 to 100000000
   $ members complete <r
   "complete":false
 

@@ -22,7 +22,7 @@ A sweep whose workers die: each takes one seed with it, and the sweep says how.
   good.json: 57 of 60 seeds as expected (1 to 60)
   [3]
 
-## The sweep says how a worker died (long)
+## The sweep says how a worker died (all)
 
   $ how() { sixty 30 "$1" | pick 'seed 30:'; }
   $ how 'die USR1'
@@ -91,7 +91,7 @@ What a batch needs to fail may not be there alone.
   good.json, seed 30: killed by SIGABRT: node.c:7: Assertion
   [3]
 
-## A worker that was sent away did not die of its seed (long)
+## A worker that was sent away did not die of its seed (all)
 
 The end of a machine, or of its job, ends the workers too. A node that does so to itself
 does it again.

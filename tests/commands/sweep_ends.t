@@ -77,7 +77,7 @@ A script that runs it with '&' and is interrupted ends alone.
   $ raftsim sweep good.json --seeds 1..60 >/dev/null
   raftsim: 60 runs in [\d.]+ s, [\d.]+/s with \d+ workers? (re)
 
-## A sweep that is killed loses no failure that it told (long)
+## A sweep that is killed loses no failure that it told (all)
 
 Each has left a whole file before. The sweep is killed $KILLS times, at random moments
 after its first failure.

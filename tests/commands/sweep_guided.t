@@ -15,7 +15,7 @@ The command that repeats the first failure of a report that lacks the draws of i
 
   $ first_guided() { members repeat <$1 | grep -e --draws | sed -n 1p | cut -d '"' -f 4; }
 
-## It depends on the seeds only (long)
+## It depends on the seeds only (all)
 
   $ for j in 1 3; do guided --seeds 1..600 -j $j --json j$j -f f$j >o$j; done
   $ diff -r f1 f3 && cmp j1 j3 && sed s/f1/f3/ o1 | diff - o3 && grep -c draws j1

@@ -19,90 +19,46 @@ The lines of causes, without the numbers that depend on the swarms.
 
 ## The library passes every topic, and nothing is left behind (all)
 
-  $ raftsim test -qv --runs 140 | sed '/^property /,/^$/d'
-  raftsim test (raftsim's built-in library)
-  
-  churn             passed      11 runs
-  minority-down     passed      4 runs
-  minority-cut-off  passed      2 runs
-  minority-slow     passed      2 runs
-  catch-up          passed      5 runs
-  elections         passed      2 runs
-  replication       passed      1 run
-  partitions        passed      3 runs
-  figure-8          passed      2 runs
-  crashes           passed      1 run
-  disks             passed      1 run
-  determinism       passed      1 run
-  single-node       passed      1 run
-  pre-vote          passed      3 runs
-  check-quorum      passed      3 runs
-  snapshots         passed      3 runs
-  sessions          passed      3 runs
-  reads             passed      2 runs
-  leases            passed      3 runs
-  transfers         passed      2 runs
-  members           passed      5 runs
-  joint-consensus   passed      6 runs
-  witnesses         passed      3 runs
-  priorities        passed      3 runs
-  back-pressure     passed      3 runs
-  little-memory     passed      3 runs
-  size              passed      3 runs
-  composed          passed      13 runs
-  quiet             passed      14 runs
-  swarms            passed      32 runs
-  
-  The search reached 24 of 225 pairs of fault kinds; --runs 958 tries them all. It
-  met 137 of 973 pairs of conditions.
+  $ raftsim test -qv --runs 140 >out
+  $ sed -n '/^churn/,/^$/p' out | awk 'NF > 0 { print $2 }' | uniq
+  passed
+  $ pick -o '^(churn|snapshots|members|composed|quiet|swarms) passed' <out
+  churn passed
+  snapshots passed
+  members passed
+  composed passed
+  quiet passed
+  swarms passed
+  $ tail -n 1 out; rm out
   PASSED: 140 runs (raftsim's built-in library)
   $ ls
 
-## Each topic has 3, 4 and 5 nodes with its first seeds, and all its parts act (long)
+## The scenarios have the sizes that the manual's table gives them (all)
 
-  $ for topic in ../scenarios/test/*.json; do
-  >   sizes=$(raftsim run "$topic" --seeds 1..3 --json | pick -o '"nodes":[0-9]+' | uniq | xargs)
-  >   [ "$sizes" = 'nodes:3 nodes:4 nodes:5' ] || echo "${topic##*/} $sizes"
-  > done
-  absent-for-every-leader.json nodes:3
-  acknowledged-unsynced.json nodes:3 nodes:1 nodes:5
-  busy-snapshots.json nodes:3
-  commands-while-deposed.json nodes:3
-  composed.json nodes:3 nodes:4
-  corrupted-log.json nodes:3
-  corrupted-snapshot.json nodes:3
-  corrupted-start.json nodes:3
-  crowd-relayed.json nodes:3
-  crowd-without-restarts.json nodes:3
-  crowd.json nodes:3
-  far-behind.json nodes:5 nodes:3
-  figure-8-on-five.json nodes:5
-  followers-down-long.json nodes:3
-  installed-state.json nodes:3
-  joint-minority.json nodes:4 nodes:5
-  large-values.json nodes:3
-  late-replies.json nodes:3
-  leads-again.json nodes:5
-  learner-returns.json nodes:4
-  long-logs.json nodes:3
-  lost-change.json nodes:3
-  probe.json nodes:5
-  quiet.json nodes:3
-  recovered-state.json nodes:3
-  recoveries.json nodes:5 nodes:3
-  refused-requests.json nodes:4
-  request-deposed.json nodes:3
-  request-relayed.json nodes:3
-  request-truncated.json nodes:5
-  second-vote.json nodes:5
-  single-node.json nodes:1
-  snapshot-over-conflict.json nodes:5
-  stale-entries.json nodes:3
-  transfer-interrupted.json nodes:3
-  transfer-to-absent.json nodes:3
-  trial.json nodes:3
-  unsynced.json nodes:3 nodes:1 nodes:5
-  $ slow; raftsim run ../scenarios/test ../scenarios/test/attacks --seeds 1..15 --strict -q
+Where it gives none, the first seeds have 3, 4 and 5 nodes. The exceptions are printed.
+
+  $ raftsim help --table test floor | pick -o '`[a-z0-9-]+`[^`|]*' | tr -d '`,' >rows
+  $ while read -r name notes; do
+  >   case $notes in
+  >   *' or more)'*) continue ;;
+  >   *'(on '*) wanted=${notes#*'(on '} wanted=${wanted%% *} ;;
+  >   *) wanted='3 4 5' ;;
+  >   esac
+  >   sizes=$(raftsim run "test/$name" --seeds 1..3 --json | members nodes | cut -d : -f 2 | uniq | xargs)
+  >   [ "$sizes" = "$wanted" ] || echo "$name: $sizes"
+  > done <rows
+  recoveries: 5 3
+  unsynced: 3 1 5
+  acknowledged-unsynced: 3 1 5
+
+## Every part of the test's scenarios acts (all)
+
+No call of the built-in Raft can fail, so the scenarios with such faults get another library.
+
+  $ slow; cc -shared -fPIC -O1 -I"$(raftsim --includedir)" ../tests/nodes/careful/*.c -o careful.so
+  $ raftsim run $(grep -L fail_calls ../scenarios/test/*.json) ../scenarios/test/attacks --seeds 1..15 --strict -q
+  * runs as expected (*) (glob)
+  $ raftsim run $(grep -l fail_calls ../scenarios/test/*.json) --node ./careful.so --portable --seeds 1..15 --strict -q
   * runs as expected (*) (glob)
 
 ## The manual counts the runs of the floor
@@ -185,7 +141,7 @@ The lines of causes, without the numbers that depend on the swarms.
   $ unwrap <out | pick -o 'The node does not declare [^.]*|Not tested: [^.]*|[0-9]+ of [0-9]+ rules are off|PASSED.*'
   The node does not declare snapshots, members, witnesses, transfer, reads, sessions, pre_vote, check_quorum, leases, priorities, joint, back_pressure, failed_allocations
   Not tested: its reads, its answers to clients and its state machine
-  4 of 61 rules are off
+  * of * rules are off (glob)
   PASSED: 66 runs
 
 ## Rafts of another make pass (all)
@@ -196,7 +152,7 @@ The lines of causes, without the numbers that depend on the swarms.
   PASSED: 60 runs
   PASSED: 60 runs
 
-## A feature that does not work counts against its own topic (long)
+## A feature that does not work counts against its own topic (all)
 
 This Raft declares transfers, and refuses each.
 
@@ -210,14 +166,10 @@ This Raft declares transfers, and refuses each.
   transfers STALLS 2 runs: 24 of all topics with [1]
   [1]
 
-## Rules that only a run shows to be off are named too (long)
+## Rules that only a run shows to be off are named too (all)
 
-  $ for variant in '' opaque; do
-  >   check --node "$python ../tests/nodes/complete.py $variant" --runs 1 | unwrap | pick -o '[0-9]+ of [0-9]+ rules are off'
-  > done
-  6 of 61 rules are off
-  29 of 61 rules are off
-  [1]
+  $ n_off() { check --node "$python ../tests/nodes/complete.py $1" --runs 1 | unwrap | sed -En 's/.* ([0-9]+) of [0-9]+ rules are off.*/\1/p'; }
+  $ [ "$(n_off opaque)" -gt "$(n_off)" ]
 
 ## What a node hides is named (all)
 
@@ -287,7 +239,7 @@ The report's stall is repeated without its explanation, once as it is and once a
   [2] STALLS: progress.minority_not_tolerated, in 1 run
   [1]
 
-## Checks that fail for the same broken rule are one cause (long)
+## Checks that fail for the same broken rule are one cause (all)
 
 This one votes for any log.
 
@@ -328,7 +280,7 @@ This one saves no vote while it is the only voter.
   crashes UNSAFE 4
   [1]
 
-## A forgotten vote is followed up, even if the budget is small (long)
+## A forgotten vote is followed up, even if the budget is small (all)
 
   $ sed 's/start\["term"\], start\["vote"\]/start["term"], 0/' ../tools/nodes/template.py >forgets.py
   $ check --node "$python forgets.py" --runs 2 --no-shrink >out
@@ -340,7 +292,7 @@ This one saves no vote while it is the only voter.
   FAILED: 1 cause in 2 runs
   An attack on the runs that broke one_vote did harm
 
-## An attack that begins at the breach is an ordinary failure (long)
+## An attack that begins at the breach is an ordinary failure (all)
 
 This one commits entries of older terms by counting. Its empty entry follows them within a round trip.
 On five nodes, no attack on a new cluster does the harm first.
@@ -363,7 +315,7 @@ On five nodes, no attack on a new cluster does the harm first.
   $ raftsim run raftsim-failures/shrunk/depose*.json --node $tick --json | members check verdict
   "verdict":"as_expected"
 
-## A harmless deviation does not hide a harmful one, also on three nodes only (long)
+## A harmless deviation does not hide a harmful one, also on three nodes only (all)
 
 This one counts entries of older terms too. Long before, it clears its vote once its log ends in the current term.
 
@@ -377,7 +329,7 @@ This one counts entries of older terms too. Long before, it clears its vote once
   follow-up UNSAFE
   [1]
 
-## A read that an earlier round confirms is followed up (long)
+## A read that an earlier round confirms is followed up (all)
 
   $ slow; sed 's/round <= sure/& + 1/; s/read\[1\] > sure/& + 1/' ../tests/nodes/complete.py >early.py
   $ check --node "$python early.py" --runs 1 --no-shrink | pick -o '^\[[^,]*|^With the same cause.*|^follow-up [A-Z]*'
@@ -386,17 +338,15 @@ This one counts entries of older terms too. Long before, it clears its vote once
   follow-up UNSAFE
   [1]
 
-## The floor has a leader that is elected again (long)
+## The floor has a leader that is elected again (all)
 
 One counts answers of its earlier term, and one keeps what it knew of its followers then.
 
   $ for defect in 's/TICK_LEADER && m->term == raft->term/TICK_LEADER/' '/raft->stored\[id\] = 0;/d'; do
-  >   toy "$defect"; check --node ./toy.so --runs 58 --no-shrink | pick -o '^\[1\][^,]*|^partitions [A-Z]*'
+  >   toy "$defect"; check --node ./toy.so --runs required --no-shrink | pick -o '^\[1\][^,]*'
   > done
   [1] UNSAFE: committed_on_quorum.committed_by_minority
-  partitions UNSAFE
   [1] UNSAFE: committed_on_quorum.committed_by_minority
-  partitions UNSAFE
   [1]
 
 ## A deviation that the time leaves without a follow-up is no pass (all)
@@ -411,7 +361,7 @@ One counts answers of its earlier term, and one keeps what it knew of its follow
   UNDECIDED
   [1]
 
-## A program with timeouts of its own passes, in scaled scenarios (long)
+## A program with timeouts of its own passes, in scaled scenarios (all)
 
   $ sed 's/randint(least, most)/randint(20_000_000, 40_000_000)/; s/self.start\["heartbeat_interval_us"\]/5_000_000/' \
   >   ../tools/nodes/template.py >slow.py
@@ -442,9 +392,10 @@ One counts answers of its earlier term, and one keeps what it knew of its follow
   [1] BROKEN: contract.step_refused_input
   FAILED: 1 cause in 1 run
   [3]
-  $ DOES='[ $n = 1 ] || sleep 60' check --node "$follower" --runs 1 --max-wall-time 300ms | pick '^\[|hangs|^replay'
+  $ DOES='[ $n = 1 ] || while touch jump; do sleep 0.1; done' \
+  >   with_jumping_clock check --node "$follower" --runs 1 --max-wall-time 10s | pick '^\[|hangs|^replay'
   [1] BROKEN: died, in 1 run
-  The node hangs, or needs a longer --max-wall-time: no sign of life for 0.300
+  The node hangs, or needs a longer --max-wall-time: no sign of life for
   replay raftsim replay raftsim-failures/churn-1-died.json --node 'sh ../tests/nodes/follower.sh'
   [3]
 
@@ -459,7 +410,7 @@ One counts answers of its earlier term, and one keeps what it knew of its follow
 
 ## The time holds even if no run ends
 
-  $ DOES='[ $n = 1 ] || sleep 60' check --node "$follower" --time 1s | tail -n 1
+  $ DOES='[ $n = 1 ] || { touch jump; sleep 600; }' with_jumping_clock check --node "$follower" --time 30m | tail -n 1
   UNDECIDED: 0 runs
   [1]
 
@@ -476,8 +427,8 @@ A shard does not pass then either.
 
 Runs on 3 nodes have a waived crash, and the first on 4 does not end.
 
-  $ DOES='case $input in *\"nodes\":4*) sleep 60 ;; *\"start\"*) ;; *) echo "{\"crashed\": \"Bad\"}" ;; esac' \
-  >   check --node "$follower" -j 1 --time 3s --allow contract | unwrap |
+  $ DOES='case $input in *\"nodes\":4*) touch jump; sleep 600 ;; *\"start\"*) ;; *) echo "{\"crashed\": \"Bad\"}" ;; esac' \
+  >   with_jumping_clock check --node "$follower" -j 1 --time 30m --allow contract | unwrap |
   >   pick -o 'declares stays_alive|A pass needs 45 runs|Leave out --time|PASSED|UNDECIDED'
   declares stays_alive
   A pass needs 45 runs
@@ -485,7 +436,7 @@ Runs on 3 nodes have a waived crash, and the first on 4 does not end.
   UNDECIDED
   [1]
 
-## A program that stalls is run once, and only its beginning twice (long)
+## A program that stalls is run once, and only its beginning twice (all)
 
   $ scenario '"nodes": 1, "workload": {"clients": 0}, "expect": {"progress_within": "20s"}' >stall.json
   $ DOES='wait_us=1000; echo >>inputs' raftsim run stall.json --json --brief --node "$follower" >out

@@ -56,7 +56,7 @@ What a verdict of `raftsim test` rests on, and when it is printed.
   $ sed 's/<[^>]*>/ /g; s/[0-9,]* times/N times/' report/index.html | pick '^(Election Safety|churn|[0-9]+ rules of Raft)'
   Election Safety (paper, Figure 3) held evaluated N times
   churn passed 1 run Each leader is deposed after a few commands, so logs diverge and replies come late.
-  4 rules of Raft could not be checked
+  * rules of Raft could not be checked (glob)
 
 ## A failure is repeated by the command with its scenario and seed (all)
 
@@ -92,7 +92,7 @@ The node notes what has been printed when it is started for shrinking, whose fol
   $ tail -n +$(($(wc -l <seen) + 1)) out
   1 shrunk file may depend on the nodes' random numbers; keep the saved one.
   Next: raftsim explain raftsim-failures/shrunk/churn-3.json --node my_node.py
-  FAILED: 1 cause in 3 runs; 16 topics not reached (--node my_node.py)
+  FAILED: 1 cause in 3 runs; * topics not reached (--node my_node.py) (glob)
 
 ## A long search shows its first cause at once, and then goes on as if it had not (all)
 

@@ -60,7 +60,7 @@ says so, and the time by its monotonic clock. With FRAGILE, it crashes if that g
   $ FRAGILE=1 raftsim explain small.json --node ./calendar 2>&1 | pick -o 'clock: .*'
   clock: time of day set back by 2s: 1 (/faults/0)
 
-## A Raft that takes its timeouts from the time of day elects no leader (long)
+## A Raft that takes its timeouts from the time of day elects no leader (all)
 
   $ cp ../tests/python/threaded*.py .
   $ run() { raftsim run recipes/time-of-day-set-back --node 'python3 threaded.py' | pick -o '^AS EXPECTED|/expect/[^:]*' | uniq; }

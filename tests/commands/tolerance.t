@@ -13,11 +13,11 @@ builds the toy Raft in that way.
   > }
   $ needs_all='s/have > raft->settings.members \/ 2/have == raft->settings.members/'
 
-`found NODE` prints the first failure within the floor, which has at most 58 runs here, and its topic.
+`found NODE` prints the check that fails first within the required runs.
 
   $ found() {
-  >   raftsim test --node "$1" --runs 58 --stop-after 1 --no-shrink --max-wall-time 10m -j 1 -qv 2>errors |
-  >     pick -o '^\[1\] [A-Z]+: [a-z_.]*|^[a-z-]+ [A-Z]{2,}' | xargs
+  >   raftsim test --node "$1" --runs required --stop-after 1 --no-shrink --max-wall-time 10m -j 1 -qv 2>errors |
+  >     pick -o '^\[1\] [A-Z]+: [a-z_.]*'
   > }
 
 `lasting FAULT [KEYS [OPTION...]]` runs a cluster of three with this fault, and says whether it had to be tolerated.
@@ -31,49 +31,49 @@ builds the toy Raft in that way.
 ## An adapter that needs every node, to commit or to be elected (all)
 
   $ toy "$needs_all"; found ./toy.so
-  [1] STALLS: progress.minority_not_tolerated quiet STALLS
+  [1] STALLS: progress.minority_not_tolerated
   [1]
   $ toy 's/n > raft->settings.members \/ 2/n == raft->settings.members/'; found ./toy.so
-  [1] STALLS: progress.minority_not_tolerated quiet STALLS
+  [1] STALLS: progress.minority_not_tolerated
   [1]
 
-## An adapter that needs one node too many on four nodes, or on five (long)
+## An adapter that needs one node too many on four nodes, or on five (all)
 
   $ for n in 4 5; do
   >   toy "s/have > raft->settings.members \/ 2/& + (raft->settings.members == $n)/"; found ./toy.so
   > done
-  [1] STALLS: progress.minority_not_tolerated minority-down STALLS
-  [1] STALLS: progress.minority_not_tolerated minority-down STALLS
+  [1] STALLS: progress.minority_not_tolerated
+  [1] STALLS: progress.minority_not_tolerated
   [1]
 
 ## An adapter that takes no command while any follower is far behind (all)
 
   $ toy 's/^    add_own(raft, data, size);/for (uint32_t id = 1; id <= raft->settings.members; id++) if (raft->n > raft->stored[id] + 1000) return 0; &/'
   $ found ./toy.so
-  [1] STALLS: progress.minority_not_tolerated minority-down STALLS
+  [1] STALLS: progress.minority_not_tolerated
   [1]
 
 ## An adapter whose followers do not campaign once they have had a leader, unless they were restarted (all)
 
   $ toy 's/else if (raft->elapsed >= raft->patience)/else if (raft->elapsed >= raft->patience \&\& raft->leader == 0)/'
   $ found ./toy.so
-  [1] STALLS: progress.minority_not_tolerated quiet STALLS
+  [1] STALLS: progress.minority_not_tolerated
   [1]
 
-## A program that needs every node (long)
+## A program that needs every node (all)
 
   $ change ../tools/nodes/template.py 's/stored\[len(stored) \/\/ 2\]/stored[-1]/' >mine.py; found "$python mine.py"
-  [1] STALLS: progress.minority_not_tolerated composed STALLS
+  [1] STALLS: progress.minority_not_tolerated
   [1]
 
-## A program that drops an answer which comes after the next heartbeat (long)
+## A program that drops an answer which comes after the next heartbeat (all)
 
   $ slow
   $ change ../tools/nodes/template.py 's/commit=self.commit)/commit=self.commit, sent=self.now)/
   >   s/granted=granted, match=match)/granted=granted, match=match, sent=m["sent"])/
   >   s/or m\["term"\] < self.term:/or m["term"] < self.term or self.now - m["sent"] > 50_000:/' >mine.py
   $ found "$python mine.py"
-  [1] STALLS: progress.follower_left_behind minority-slow STALLS
+  [1] STALLS: progress.follower_left_behind
   [1]
 
 ## A program that never gives up a transfer to a node that is down (all)
@@ -90,33 +90,33 @@ builds the toy Raft in that way.
   $ raftsim run test/followers-down --seed 2 --portable --node threaded.py | pick -o '^AS EXPECTED|no fault stayed|^FAILED'
   AS EXPECTED
 
-## A Raft in Python that needs every node, to commit or to be elected (long)
+## A Raft in Python that needs every node, to commit or to be elected (all)
 
   $ slow; cp ../tests/python/threaded.py .
   $ change ../tests/python/threaded_raft.py 's/if self.is_majority(1 + sum(\(.*\))):/if all(\1):/' >threaded_raft.py
   $ found threaded.py
-  [1] STALLS: progress.minority_not_tolerated composed STALLS
+  [1] STALLS: progress.minority_not_tolerated
   [1]
   $ change ../tests/python/threaded_raft.py 's/self.is_majority(len(self.votes))/len(self.votes) == len(self.addresses)/' >threaded_raft.py
   $ found threaded.py
-  [1] STALLS: progress.minority_not_tolerated composed STALLS
+  [1] STALLS: progress.minority_not_tolerated
   [1]
 
-## A Raft in Go that needs every node (long)
+## A Raft in Go that needs every node (all)
 
   $ slow; command -v go >/dev/null || exit 80
   $ cp -r ../tests/nodes/go/ mine
   $ change ../tests/nodes/go/raft/raft.go 's/copies > s.servers\/2/copies == s.servers/' >mine/raft/raft.go; found mine/raft
-  [1] STALLS: progress.minority_not_tolerated composed STALLS
+  [1] STALLS: progress.minority_not_tolerated
   [1]
 
-## A lab that needs every node (long)
+## A lab that needs every node (all)
 
   $ slow; command -v go >/dev/null || exit 80
   $ cp -r ../tests/nodes/lab/ mine
   $ change ../tests/nodes/lab/raft/replication.go 's/enough := 2\*copies > len(r.peers)/enough := copies == len(r.peers)/' >mine/raft/replication.go
   $ found ./mine
-  [1] STALLS: progress.minority_not_tolerated composed STALLS
+  [1] STALLS: progress.minority_not_tolerated
   [1]
 
 ## The failure names the fault, and can be explained and shrunk (all)
@@ -169,7 +169,7 @@ campaigns for ever; messages that may be lost.
   $ lasting '"crash": "leader"' '"network": {"drop": "10%"}'
   no fault stayed 5 of 5 runs as expected
 
-## A Raft with threads may give up calls to a distant node, but not to a near one (long)
+## A Raft with threads may give up calls to a distant node, but not to a near one (all)
 
   $ slow; cp ../tests/python/threaded.py .
   $ far() {

@@ -7,7 +7,10 @@ if its server is neither there nor on the PATH.
   $ needs() { command -v "$1" >/dev/null || exit 80; }
   $ scenario '"workload": {"clients": 2, "rate": "20/s", "sessions": false},
   >   "faults": [{"at": "600ms", "crash": "leader", "for": "100ms"}]' >short.json
-  $ hashes() { for _ in $(seq "$2"); do raftsim run short.json --portable --node "$1" --json | members verdict hash | xargs; done | uniq -c | squeeze; }
+
+`hashes` prints one line if all runs of the server are the same.
+
+  $ hashes() { for _ in $(seq $(effort 2 30)); do raftsim run short.json --portable --node "$1" --json | members verdict hash | xargs; done | uniq; }
   $ verdict() { raftsim test --no-shrink --node "$@" 2>/dev/null | pick -o '^(PASSED|FAILED|UNDECIDED)'; }
   $ go_client() { CGO_ENABLED=0 GO111MODULE=off GOPATH=/usr/share/gocode go "$@"; }
   $ needs_client() {
@@ -19,8 +22,8 @@ if its server is neither there nor on the PATH.
 ## etcd repeats its run, and survives a power failure only if it syncs its log
 
   $ needs etcd
-  $ hashes etcd-server 2
-  2 verdict:as_expected hash:* (glob)
+  $ hashes etcd-server
+  verdict:as_expected hash:* (glob)
   $ lone_node etcd-server
   as expected
   $ sed 's/data-dir: data/&\\nunsafe-no-fsync: true/' ../tools/nodes/servers/etcd-server.json >unsafe.json
@@ -42,21 +45,15 @@ in Go depended on the length of the program's path, so this case gives that path
   $ members same_hash <told
   "same_hash":true
 
-## etcd repeats its run many times (long)
-
-  $ needs etcd; hashes etcd-server 30
-  30 verdict:as_expected hash:* (glob)
-
-## A test shows the stale read of etcd 3.4.23 within 20 runs (long)
+## The required runs show the stale read of etcd 3.4.23
 
   $ needs etcd; [ "$(etcd --version | sed -n 1p)" = 'etcd Version: 3.4.23' ] || exit 80
-  $ raftsim test --no-shrink --node etcd-server --runs 20 --stop-after 1 -q 2>/dev/null | pick -o '^UNSAFE|test/late-replies|^FAILED'
-  UNSAFE
-  test/late-replies
+  $ raftsim test --no-shrink --node etcd-server --runs required --stop-after 1 -qv 2>/dev/null | pick -o '^\[1\] [^,]*|^FAILED'
+  [1] UNSAFE: linearizability.no_valid_order
   FAILED
   [1]
 
-## A follower of etcd that has missed some writes installs a snapshot (long)
+## A follower of etcd that has missed some writes installs a snapshot
 
   $ needs etcd
   $ scenario '"workload": {"clients": 2, "rate": "100/s", "sessions": false},
@@ -68,8 +65,8 @@ in Go depended on the length of the program's path, so this case gives that path
 ## etcd's client program repeats its run, and reports writes only if they work
 
   $ needs_client
-  $ hashes etcd-with-client 2 || true # A known defect may fail the run.
-  2 verdict:* hash:* (glob)
+  $ hashes etcd-with-client || true # A known defect may fail the run.
+  verdict:* hash:* (glob)
   $ scenario '"workload": {"clients": 0}' >calm.json
   $ calm() { RAFTSIM_PRINTS=1 raftsim run calm.json --details --portable --set expect.progress_within=1s --node "$1" >told 2>&1; }
   $ calm etcd-with-client; pick -o 'made revision|printed no line' <told | uniq
@@ -102,32 +99,32 @@ in Go depended on the length of the program's path, so this case gives that path
   $ ls raftsim-failures | pick -o unsynced-2.json
   unsynced-2.json
 
-## Consul repeats its run (long)
+## Consul repeats its run
 
-  $ needs consul; hashes consul 30
-  30 verdict:as_expected hash:* (glob)
+  $ needs consul; hashes consul
+  verdict:as_expected hash:* (glob)
 
-## Nomad repeats its run (long)
+## Nomad repeats its run
 
-  $ needs nomad; hashes nomad 30
-  30 verdict:as_expected hash:* (glob)
+  $ needs nomad; hashes nomad
+  verdict:as_expected hash:* (glob)
 
-## NATS repeats its run (long)
+## NATS repeats its run
 
-  $ needs nats-server; hashes nats-server 30
-  30 verdict:as_expected hash:* (glob)
+  $ needs nats-server; hashes nats-server
+  verdict:as_expected hash:* (glob)
 
-## ovsdb-server repeats its run (long)
+## ovsdb-server repeats its run
 
-  $ needs ovsdb-server; hashes ovsdb-server 30
-  30 verdict:as_expected hash:* (glob)
+  $ needs ovsdb-server; hashes ovsdb-server
+  verdict:as_expected hash:* (glob)
 
-## dqlite-demo repeats its run (long)
+## dqlite-demo repeats its run
 
-  $ needs dqlite-demo; hashes dqlite-demo 30
-  30 verdict:as_expected hash:* (glob)
+  $ needs dqlite-demo; hashes dqlite-demo
+  verdict:as_expected hash:* (glob)
 
-## A follower of Consul or Nomad that has missed some writes installs a snapshot (long)
+## A follower of Consul or Nomad that has missed some writes installs a snapshot
 
   $ needs consul; needs nomad
   $ scenario '"workload": {"clients": 2, "rate": "100/s", "sessions": false},
@@ -147,5 +144,5 @@ The unpacked libraries come first, and Java skips those that are installed inste
   $ needs java; [ -e "$root/usr/share/java/zookeeper.jar" ] || [ -e /usr/share/java/zookeeper.jar ] || exit 80
   $ jars=$(printf '%s:' "$root"/usr/share/java/{zookeeper{,-jute},slf4j-{api,simple},commons-io,metrics-core,snappy-java,netty-{buffer,common,handler,transport}}.jar)
   $ sed "s#-cp #&$jars#" ../tools/nodes/servers/zookeeper.json >zookeeper.json
-  $ hashes zookeeper.json 2
-  2 verdict:as_expected hash:* (glob)
+  $ hashes zookeeper.json
+  verdict:as_expected hash:* (glob)

@@ -69,13 +69,13 @@ if has_native
   endforeach
 
   test('server_simulated', cram, args: [transcripts, '--quick', files('simulated.t')],
-    depends: [raftsim, native_kit, native_inside, raftkv],
+    depends: [raftsim, native_kit, native_inside, raftkv, raftkv_defects],
     suite: ['server', 'counts'],
     timeout: 600,
   )
   test('server_simulated_long', cram,
     args: [transcripts, '--only', '(long)', files('simulated.t')],
-    depends: [raftsim, native_kit, native_inside, raftkv, raftkv_defects],
+    depends: [raftsim, native_kit, native_inside, raftkv],
     suite: ['server_long', 'long', 'counts'],
     timeout: 0,
   )

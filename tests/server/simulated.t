@@ -48,7 +48,7 @@ box. Its cluster forms by joining, and an entry of its log may hold several comm
   $ verdict box.json --runs 80 | pick -o '^[A-Z]{6,}'
   PASSED
 
-## A reply before the sync is found (long)
+## A reply before the sync is found
 
   $ found reply-before-sync box.json acknowledged-unsynced
   linearizability was violated
@@ -57,7 +57,7 @@ box. Its cluster forms by joining, and an entry of its log may hold several comm
   [a-z_]* was violated (re)
   [1]
 
-## A stale read is found, and the saved failure knows its binary (long)
+## A stale read is found, and the saved failure knows its binary
 
   $ found stale-read box.json churn-reads
   linearizability was violated
@@ -66,7 +66,7 @@ box. Its cluster forms by joining, and an entry of its log may hold several comm
   Note: the binary has changed since f/churn-reads-*.json was saved. (glob)
   The one that failed was raftkv-stale-read *, and this is raftkv *. (glob)
 
-## Answers out of order are found (long)
+## Answers out of order are found
 
   $ found out-of-order box.json reads
   linearizability was violated
@@ -74,7 +74,7 @@ box. Its cluster forms by joining, and an entry of its log may hold several comm
   $ pick -o 'written by nobody' <f/reads-*.json | uniq
   written by nobody
 
-## Forming may take longer than raftsim waits for a line (long)
+## Forming may take longer than raftsim waits for a line
 
 The lock stands for another worker that forms the cluster.
 

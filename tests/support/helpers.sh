@@ -45,6 +45,11 @@ slow() {
     [ -z "${WITHOUT_SLOW-}" ] || exit 80
 }
 
+# effort USUAL LONG: prints the first, and with `tools/test --long` the second.
+effort() {
+    if [ -z "${RAFTSIM_LONG-}" ]; then echo "$1"; else echo "$2"; fi
+}
+
 # refused COMMAND...: prints what it says, without the hint at the help. It has to
 # exit with 2, for wrong usage or input.
 refused() {
@@ -74,6 +79,14 @@ await() {
     until "$@" 2>/dev/null; do
         sleep 0.02
     done
+}
+
+# with_jumping_clock COMMAND...: its clock jumps an hour ahead each time that the file
+# `jump` is made. So a limit of `--time 30m` ends at an event, on a machine of any speed.
+with_jumping_clock() {
+    # AddressSanitizer would otherwise insist on being loaded first.
+    ASAN_OPTIONS=${ASAN_OPTIONS-}:verify_asan_link_order=0 CLOCK_JUMP_FILE=$PWD/jump \
+        LD_PRELOAD=$PWD/../build/tests/jumping_clock.so "$@"
 }
 
 # Sends a signal to the last command in the background, and has its exit code.

@@ -8,10 +8,13 @@ sanitizers, except with `tools/test --long`.
 
 A title that ends in "(all)" or "(long)" names the option of tools/test that runs the
 case, and --quick leaves such cases out. Mark a case "(all)" if it takes over a third of
-a processor second, or needs Go or another package that only --all installs.
+a processor second, or needs Go or another package that only --all installs. CI does not
+run a case that is marked "(long)", so that is only for one that takes over a processor
+minute, as --times shows. With `effort`, CI runs a smaller version of a case.
 
 - raftsim and the mutants are on the PATH. ../scenarios, ../tests, ../tools and ../build
-  lead to these folders.
+  lead to these folders. python3 is the one that runs this script, which is usually the
+  distribution's. That is a quarter faster than one that pyenv has built.
 - Keep only the output that the case is about, so that a new property, fault or option
   changes no other transcript. helpers.sh has `pick` for lines, `members` for JSON,
   `refused` for errors, and more. A line that ends in "(glob)" or "(re)" is a pattern.
@@ -47,6 +50,7 @@ COMMAND = (b"  $ ", b"  > ")
 END_MARKER = [b"  $ echo finished\n", b"  finished\n"]
 UNEXPECTED = b"  UNEXPECTED: "  # see helpers.sh
 EXIT_CODE = re.compile(rb"  \[\d+\]$")
+PYTHON_OF_KIT = (3, 11)  # the oldest that the Python kit supports
 TIMEOUT_S = 900  # for one case, under sanitizers
 
 # cram writes the script to standard input, where a command could read it away.
@@ -88,6 +92,7 @@ def environment(build: Path, scratch: Path) -> dict[str, str]:
     """Returns a case's environment, without the variables of GitHub Actions."""
     variables = {k: v for k, v in os.environ.items() if not k.startswith("GITHUB_")}
     folders = [str(build / name) for name in ("tools", "tests", "tests/mutants")]
+    folders.append(str(scratch / "bin"))
     variables["PATH"] = os.pathsep.join([*folders, variables["PATH"]])
     caches = subprocess.check_output([TOP / "tests/support/caches.sh", build], text=True)
     variables.update(line.split("=", 1) for line in caches.splitlines())
@@ -140,6 +145,9 @@ def run(case: Case, build: Path) -> Outcome | None:
         for name in "scenarios", "tests", "tools":
             (scratch / name).symlink_to(TOP / name)
         (scratch / "build").symlink_to(build)
+        (scratch / "bin").mkdir()
+        if sys.version_info >= PYTHON_OF_KIT:
+            (scratch / "bin/python3").symlink_to(sys.executable)
         (scratch / "case").mkdir()
         os.chdir(scratch / "case")
         variables = environment(build, scratch)
