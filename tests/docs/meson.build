@@ -14,6 +14,9 @@ test('summary', find_program('check_summary.py'), args: [raftsim, tick],
   workdir: source,
 )
 
+# CI has a test for each kind of node, and for each claim of the README.
+test('evidence', find_program('check_evidence.py'), suite: 'docs')
+
 # Sources use only the modules below their own.
 test('layers', find_program('check_layers.py'), suite: 'docs')
 
