@@ -6,8 +6,26 @@ on:
     - cron: "17 2 * * *" # every night, also what takes long
 permissions:
   contents: read
+env:
+  TIER: ${{ github.event_name == 'schedule' && '--long' || '--all' }}
 jobs:
-  test:
+  list:
+    runs-on: ubuntu-24.04
+    outputs:
+      stages: ${{ steps.list.outputs.stages }}
+    steps:
+      - uses: actions/checkout@v5.0.0
+        with:
+          persist-credentials: false
+      - id: list
+        run: .ci/stages "$TIER" >>"$GITHUB_OUTPUT"
+  stage:
+    needs: list
+    name: ${{ matrix.stage }}
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: ${{ fromJSON(needs.list.outputs.stages) }}
     runs-on: ubuntu-24.04
     timeout-minutes: 180 # every night, a server is tested for an hour
     steps:
@@ -15,4 +33,14 @@ jobs:
         with:
           fetch-depth: 0 # the linters ask which files are new
           persist-credentials: false
-      - run: .ci/run ${{ github.event_name == 'schedule' && '--long' || '' }}
+      # A case leaves itself out if a package is missing, so each job gets all of CI's.
+      - run: .ci/run --set-up
+      - run: .ci/run "$TIER" ${{ matrix.stage }}
+  # A rule that protects a branch can require this one job.
+  test:
+    needs: stage
+    if: always()
+    runs-on: ubuntu-24.04
+    steps:
+      - if: needs.stage.result != 'success'
+        run: exit 1

@@ -38,8 +38,9 @@ def main():
     for words in re.findall(r"tools/dependencies install ([\w ]+)", image):
         run("tools/dependencies", "list", *words.split())  # It refuses unknown ones.
     workflow = (TOP / ".github/workflows/test.yml").read_text("utf-8")
-    if re.findall(r"\brun: *(\S+)", workflow) != [".ci/run"]:
-        problems.append("the workflow has to run .ci/run, and nothing else")
+    commands = set(re.findall(r"\brun: *(\S+)", workflow)) - {"exit"}
+    if commands != {".ci/run", ".ci/stages"}:
+        problems.append("the workflow has to run the scripts of .ci/, and nothing else")
     print("\n".join(problems) or f"{len(packages)} packages, named in one place")
     return 1 if problems else 0
 
