@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 
 #include "sim/base/memory.h"
 #include "sim/builtin/raft_node.h"
@@ -259,8 +260,10 @@ Test(recording, refuses_what_is_none)
 /* So many that a look-up of each among all before it takes a minute. */
 #define MANY_STREAMS 170000u
 
-Test(recording, many_streams_are_read_at_once, .timeout = 20)
+Test(recording, many_streams_are_read_at_once)
 {
+    /* Only processor time counts, so a busy machine does not fail this. */
+    cr_assert_eq(setrlimit(RLIMIT_CPU, &(struct rlimit){20, 20}), 0);
     struct sim_recording *recording = sim_recording_new();
     for (uint64_t i = 0; i < MANY_STREAMS; i++) {
         sim_track_add(
