@@ -1,7 +1,8 @@
 quick_needs = [raftsim, unrepeatable, tick, tick_without_no_op, strange,
   jumping_clock, variant_nodes, native_programs]
 command_needs = quick_needs + [libraft.found() ? libraft_node : [],
-  etcd_missing == '' ? [etcd_library, etcd_node] : []]
+  etcd_missing == '' ? [etcd_library, etcd_node] : [],
+  mutant_by_name.get('read-before-noop', [])]
 
 test('transcripts', cram, args: [transcripts, '--quick', meson.current_source_dir()],
   depends: quick_needs,

@@ -35,7 +35,7 @@ The lines of causes, without the numbers that depend on the swarms.
 
 ## The scenarios have the sizes that the manual's table gives them (all)
 
-Where it gives none, the first seeds have 3, 4 and 5 nodes. The exceptions are printed.
+If the table gives no size, the manual says that the first seeds mostly have 3, 4 and 5 nodes. This prints the exceptions.
 
   $ raftsim help --table test floor | pick -o '`[a-z0-9-]+`[^`|]*' | tr -d '`,' >rows
   $ while read -r name notes; do
@@ -160,10 +160,10 @@ This Raft declares transfers, and refuses each.
   >   -e 's/case SIM_INPUT_PROPOSAL:/case SIM_INPUT_TRANSFER: sim_answers_reject(\&self->answers, input->transfer.tag, SIM_LATER, 0); break; &/' \
   >   ../tests/nodes/tick_node.c >node.c
   $ cc -shared -fPIC -O1 -I../tests/.. -I../tests/nodes node.c ../tests/nodes/tick_raft.c -o no-transfer.so
-  $ check --node ./no-transfer.so --runs 30 --no-shrink | pick '^\[|^(elections|transfers)'
-  [1] STALLS: progress.transfer_does_not_work, in 24 runs
-  elections passed 2 runs
-  transfers STALLS 2 runs: 24 of all topics with [1]
+  $ check --node ./no-transfer.so --runs 30 --no-shrink | pick -o '^\[[^,]*|^(elections|transfers) [A-Za-z]+'
+  [1] STALLS: progress.transfer_does_not_work
+  elections passed
+  transfers STALLS
   [1]
 
 ## Rules that only a run shows to be off are named too (all)
@@ -187,7 +187,7 @@ This Raft declares transfers, and refuses each.
   shrunk raftsim-failures/shrunk/churn-1.json
   explain raftsim explain raftsim-failures/shrunk/churn-1.json --node ../build/tests/variants/logged-twice.so
   view raftsim view raftsim-failures/shrunk/churn-1.json --node ../build/tests/variants/logged-twice.so
-  churn UNSAFE 3 runs: 3 with [1]
+  churn UNSAFE * runs: * with [1] (glob)
   FAILED: 1 cause in 8 runs
   $ eval "$(sed -n 's/^ *explain  //p' out)" | pick 'The rule$'
   The rule

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """Checks that two lists are not duplicated. Only tools/dependencies lists the packages
-that raftsim needs, so no other file may tell apt to install one of them. Only .ci/run
+that raftsim needs, so no other file may tell apt to install one of them. Only tools/test
 lists the stages of CI."""
 
 import re

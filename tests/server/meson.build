@@ -68,15 +68,9 @@ if has_native
     )
   endforeach
 
-  test('server_simulated', cram, args: [transcripts, '--quick', files('simulated.t')],
+  test('server_simulated', cram, args: [transcripts, '--tier', files('simulated.t')],
     depends: [raftsim, native_kit, native_inside, raftkv, raftkv_defects],
     suite: ['server', 'counts'],
     timeout: 600,
-  )
-  test('server_simulated_long', cram,
-    args: [transcripts, '--only', '(long)', files('simulated.t')],
-    depends: [raftsim, native_kit, native_inside, raftkv],
-    suite: ['server_long', 'long', 'counts'],
-    timeout: 0,
   )
 endif

@@ -30,7 +30,7 @@ The runner of transcripts and the checker of generated blocks fail when they sho
 ## A transcript that tests nothing fails
 
   $ printf '## a\n  $ exit 80\n' >x.t; run x.t
-  [SKIP] x.t:1: a
+  left out: x.t:1: a
   Synthesis: Tested: 0 | Passing: 0
   [1]
   $ printf '## a\n$ false\n' >x.t; run x.t
@@ -45,6 +45,11 @@ The runner of transcripts and the checker of generated blocks fail when they sho
   $ printf '## a\n  $ true\n## b (long)\n  $ false\n## c (all)\n  $ false\n' >x.t
   $ run --quick x.t
   Synthesis: Tested: 1 | Passing: 1
+  $ unset RAFTSIM_LONG; run --tier x.t
+  Synthesis: Tested: 1 | Passing: 1
+  $ RAFTSIM_LONG=yes run --tier x.t | tail -n 1
+  Synthesis: Tested: 3 | Passing: 1
+  [1]
   $ run x.t | tail -n 1
   Synthesis: Tested: 3 | Passing: 1
   [1]

@@ -3,14 +3,14 @@
 
 The format is cram's. A line "## TITLE" begins a case, which runs in a shell and an
 empty folder of its own, after the commands that stand above the first title. A case
-that ends with `exit 80` is left out. One that begins with `slow` is left out under
-sanitizers, except with `tools/test --long`.
+that ends with `exit 80` is left out, and tools/test names it. One that begins with `slow`
+is left out under sanitizers, except with `tools/test --long`.
 
 A title that ends in "(all)" or "(long)" names the option of tools/test that runs the
 case, and --quick leaves such cases out. Mark a case "(all)" if it takes over a third of
-a processor second, or needs Go or another package that only --all installs. CI does not
-run a case that is marked "(long)", so that is only for one that takes over a processor
-minute, as --times shows. With `effort`, CI runs a smaller version of a case.
+a processor second, or needs Go or another package that only --all installs. A commit is
+not tested with the cases that are marked "(long)", so mark one so only if it takes over a
+processor minute, as --times shows. With `effort`, --all runs a smaller version of a case.
 
 - raftsim and the mutants are on the PATH. ../scenarios, ../tests, ../tools and ../build
   lead to these folders. python3 is the one that runs this script, which is usually the
@@ -212,26 +212,31 @@ def main() -> int:
     parser.add_argument("--update", action="store_true", help="write the new output")
     parser.add_argument("--only", default="", help="cases with this in their title")
     parser.add_argument("--quick", action="store_true", help="leave out marked cases")
+    parser.add_argument("--tier", action="store_true",
+                        help="like --quick, unless tools/test --long runs this")
     parser.add_argument("--times", action="store_true", help="print processor times")
     parser.add_argument("build", type=Path, help="the build folder")
     parser.add_argument("paths", type=Path, nargs="+", help="NAME.t, or a folder")
     options = parser.parse_args()
+    is_quick = options.quick or (options.tier and "RAFTSIM_LONG" not in os.environ)
     cases = [
         case
         for path in options.paths
         for file in (sorted(path.rglob("*.t")) if path.is_dir() else [path])
         for case in read_cases(file)
         if options.only.encode() in case.lines[0]
-        and not (options.quick and case.lines[0].endswith(NOT_QUICK))
+        and not (is_quick and case.lines[0].endswith(NOT_QUICK))
     ]
     tested = passing = 0
     with ProcessPoolExecutor() as pool:
         outcomes = pool.map(run_timed, cases, [options.build.resolve()] * len(cases))
-        for case, (outcome, took_s) in zip(cases, outcomes):
-            if options.times:
-                print(f"{took_s:6.1f} s  {case.name()}", flush=True)
+        if options.times:  # They come first, because Meson shows only the last lines.
+            outcomes = list(outcomes)
+            for case, (_, took_s) in zip(cases, outcomes):
+                print(f"{took_s:6.1f} s  {case.name()}")
+        for case, (outcome, _) in zip(cases, outcomes):
             if outcome is None:
-                print(f"[SKIP] {case.name()}")
+                print(f"left out: {case.name().removeprefix(f'{TOP}/')}")
                 continue
             tested += 1
             if outcome.finished and outcome.lines == case.prelude + case.lines:
