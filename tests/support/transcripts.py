@@ -228,7 +228,8 @@ def main() -> int:
         and not (is_quick and case.lines[0].endswith(NOT_QUICK))
     ]
     tested = passing = 0
-    with ProcessPoolExecutor() as pool:
+    # Some cases mostly wait, so one more worker keeps all processors busy.
+    with ProcessPoolExecutor(len(os.sched_getaffinity(0)) + 1) as pool:
         outcomes = pool.map(run_timed, cases, [options.build.resolve()] * len(cases))
         if options.times:  # They come first, because Meson shows only the last lines.
             outcomes = list(outcomes)
