@@ -89,7 +89,7 @@ The benchmark of the search, and its corpus.
   threaded: broken gave no verdict
   [1]
 
-## The scenario beside a patch shows its defect, and the correct Raft passes it (all)
+## The scenario beside a patch shows its defect, and the correct Raft passes it (long)
 
   $ command -v go >/dev/null && command -v c++ >/dev/null && [ "$(uname -m)" = x86_64 ] || exit 80
   $ verdict() { # SCENARIO RAFT

@@ -49,3 +49,10 @@ test('search_benchmark', cram,
   suite: ['mutants', 'slower'],
   timeout: 600,
 )
+
+test('search_scenarios', cram,
+  args: [transcripts, '--only', '(long)', files('benchmark.t')],
+  depends: raftsim,
+  suite: ['mutants_long', 'long'],
+  timeout: 0,
+)
