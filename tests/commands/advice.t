@@ -21,7 +21,7 @@ It changes no run, and the schema takes it too.
   >   python3 comment.py $file >with-${file##*/}
   >   [ "$(hashes $file)" = "$(hashes with-${file##*/})" ] || echo $file
   > done
-  $ if python=$(cd ../tools/.. && . tools/setup.sh && python_with jsonschema); then
+  $ if python=$(python_with jsonschema); then
   >   "$python" ../tests/docs/check_schema.py with-*.json | sed '/^accept/d'
   > fi
   $ echo '{"description": "x", "raft": {"comment": 1, "coment": ""}}' | refused raftsim check -

@@ -467,10 +467,10 @@ An entry stays as long as it has runs of a topic that the update has not made.
 
 ## The file fits its schema (all)
 
-  $ python3 -c 'import jsonschema' 2>/dev/null || exit 80
+  $ python=$(python_with jsonschema) || exit 80
   $ judge "$(finding "$stall" $slow 5) $(finding "$vote" $leaders 9)" --update-baseline >out
   Wrote b.json with 2 causes, 2 of them new.
-  $ python3 -W ignore -m jsonschema -i b.json ../tests/../tools/ci/baseline.schema.json
+  $ "$python" -W ignore -m jsonschema -i b.json ../tests/../tools/ci/baseline.schema.json
 
 ## A damaged baseline is refused, and is not overwritten (all)
 

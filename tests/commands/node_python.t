@@ -3,7 +3,6 @@ class is tested without a cluster, in tests/kits/python.
 
   $ threaded=../tests/python/threaded.py
   $ run() { raftsim run "$1" --node "${node:-$threaded}" "${@:2}" 2>&1; }
-  $ python_with() { (cd ../tools/.. && . tools/setup.sh && python_with "$1"); }
 
 `glue` writes the file of the threaded Raft with the changes of sed, and runs it.
 

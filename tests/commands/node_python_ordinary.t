@@ -1,7 +1,6 @@
 The Python kit runs ordinary code: any version of Python, any import, and gRPC. The scripts are in
 tests/python/ordinary.
 
-  $ python_with() { (cd ../tools/.. && . tools/setup.sh && python_with "$1"); }
   $ scripts=../tests/python/ordinary python=python3
   $ scenario '"nodes": 1, "workload": {"clients": 0}, "expect": {"progress_within": "never"}' |
   >   sed 's/"1s"/"5s"/' >one.json

@@ -69,6 +69,15 @@ left_out() { # PURPOSE
     sed -n "s/^$1|[^|]*|//p" ../build/left-out.txt
 }
 
+# python_with MODULE: prints the first python3 on the PATH that has it, or fails.
+python_with() {
+    local python
+    while read -r python; do
+        "$python" -c "import $1" 2>/dev/null && echo "$python" && return
+    done < <(type -aP python3)
+    return 1
+}
+
 # in_background COMMAND...: as at a terminal. A script would have it ignore Ctrl-C.
 in_background() {
     env --default-signal=INT,HUP "$@" &
