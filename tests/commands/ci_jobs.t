@@ -2,7 +2,7 @@ The jobs of tools/ci, on small repositories. tests/machine/bare.sh also runs the
 
   $ slow; command -v git >/dev/null || exit 80
   $ top=$(cd ../tools && cd -P .. && pwd)
-  $ python=$(cd "$top" && . tools/setup.sh && python_with yaml) || exit 80
+  $ python=$(python_with yaml) || exit 80
   $ mkdir 'temporary files' && export TMPDIR="$PWD/temporary files"
   $ export GIT_CONFIG_GLOBAL=/dev/null GIT_{AUTHOR,COMMITTER}_{NAME=test,EMAIL=test@localhost,DATE='@1000000000 +0000'}
   $ unset $(git rev-parse --local-env-vars)
