@@ -12,9 +12,6 @@
 /* Columns of the bar itself. */
 #define BAR_WIDTH 20u
 
-/* More than the parts of the line that are not the caller's. */
-#define LINE_SIZE 256u
-
 void progress_bar_start(struct progress_bar *bar)
 {
     *bar = (struct progress_bar){
@@ -48,25 +45,33 @@ static uint64_t seconds_left(uint64_t gone_us, uint64_t done, uint64_t all)
                       (double)done);
 }
 
+struct progress_line progress_bar_line(uint64_t gone_us, uint64_t done,
+                                       uint64_t all, const char *text)
+{
+    struct progress_line line;
+    if (all == 0) {
+        snprintf(line.text, sizeof line.text, "%s", text);
+        return line;
+    }
+
+    char drawn[BAR_WIDTH + 1];
+    uint64_t left_s = seconds_left(gone_us, done, all);
+    make_bar(drawn, done, all);
+    snprintf(line.text, sizeof line.text,
+             "[%s] %3" PRIu64 "%%  %.120s  %" PRIu64 ":%02" PRIu64 " left",
+             drawn, done >= all ? 100 : done * 100 / all, text, left_s / 60u,
+             left_s % 60u);
+    return line;
+}
+
 void progress_bar_draw(struct progress_bar *bar, uint64_t done, uint64_t all,
                        const char *text)
 {
-    char line[LINE_SIZE];
     uint64_t now_us = wall_clock_us();
-    uint64_t gone_us = now_us - bar->started_us;
-    if (all == 0) {
-        snprintf(line, sizeof line, "%s", text);
-    } else {
-        char drawn[BAR_WIDTH + 1];
-        uint64_t left_s = seconds_left(gone_us, done, all);
-        make_bar(drawn, done, all);
-        snprintf(line, sizeof line,
-                 "[%s] %3" PRIu64 "%%  %.120s  %" PRIu64 ":%02" PRIu64 " left",
-                 drawn, done >= all ? 100 : done * 100 / all, text,
-                 left_s / 60u, left_s % 60u);
-    }
+    struct progress_line line =
+        progress_bar_line(now_us - bar->started_us, done, all, text);
     progress_bar_clear(bar);
-    fprintf(stderr, "%.*s", (int)terminal_width(stderr) - 1, line);
+    fprintf(stderr, "%.*s", (int)terminal_width(stderr) - 1, line.text);
     fflush(stderr);
     bar->shown = true;
     bar->next_us = now_us + EVERY_US;

@@ -24,8 +24,16 @@ void progress_bar_start(struct progress_bar *bar);
  * in vain. */
 bool progress_bar_due(const struct progress_bar *bar);
 
-/* Draws it: `done` of `all` (0: nobody knows, there is no bar then), and
- * `text`, which is cut off at the width of the terminal. */
+struct progress_line {
+    char text[256];
+};
+
+/* The line `gone_us` after the start: `done` of `all`, and `text`. There is no
+ * bar if `all` is 0, which means that it is unknown. */
+struct progress_line progress_bar_line(uint64_t gone_us, uint64_t done,
+                                       uint64_t all, const char *text);
+
+/* Draws that line, cut off at the width of the terminal. */
 void progress_bar_draw(struct progress_bar *bar, uint64_t done, uint64_t all,
                        const char *text);
 
