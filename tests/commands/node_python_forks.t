@@ -28,6 +28,14 @@ A wrapper that stays between raftsim and Python is started for each process.
   $ sort -u hashes | wc -l
   1
 
+## Nodes do not share a file or a map that an import has opened (all)
+
+  $ counted 'log = open("threaded.py")'; [ "$(starts)" -ge 3 ]
+  $ counted 'import mmap; memory = mmap.mmap(-1, 4096)'; [ "$(starts)" -ge 3 ]
+  $ counted 'open("threaded.py").close()'; starts
+  1
+  $ sed -i '1i early = open("threaded.py")' counted.py; [ "$(starts)" -ge 3 ]
+
 ## What an import prints can be seen (all)
 
   $ counted 'print("imported")'; RAFTSIM_PRINTS=1 starts 2>&1 | pick -o imported | uniq

@@ -6,7 +6,9 @@ Import it before the standard library is replaced, because it needs the real cal
 import struct
 from _socket import CMSG_SPACE, SO_PEERCRED, SOL_SOCKET, socket
 from contextlib import suppress
-from os import _exit, close, dup2, fork, getppid, read, setpgid, waitpid, write
+from io import FileIO
+from os import (_exit, close, dup2, fork, get_inheritable, getppid, listdir, read,
+                readlink, setpgid, waitpid, write)
 from os import pipe as real_pipe
 
 from .pipe import FIRST_READ_SIZE, Json, pipe
@@ -32,17 +34,38 @@ def fork_orphan() -> int:
     return orphan
 
 
+def open_descriptors() -> set[int]:
+    """Returns the real descriptors of this process, except those of the null device."""
+    numbers = set()
+    for name in listdir("/proc/self/fd"):
+        with suppress(FileNotFoundError):  # that of the listing itself is closed by now
+            if readlink(f"/proc/self/fd/{name}") != "/dev/null":
+                numbers.add(int(name))
+    return numbers
+
+
+def has_shared_map() -> bool:
+    """Tells whether a fork would share writable memory with this process."""
+    with FileIO("/proc/self/maps") as maps:
+        permissions = [line.split()[1] for line in maps.readall().splitlines()]
+    return any(b"w" in each and b"s" in each for each in permissions)
+
+
 class Forks:
     """Answers the input "fork", which comes with the standard streams of the copy."""
 
     def __init__(self) -> None:
         self.input: socket | None = None  # raftsim's socket, if this process can fork
         self.streams: tuple[int, ...] = ()  # the descriptors of the latest such input
+        self.given: set[int] = set()  # the descriptors that the user's code did not open
 
     def open(self) -> None:
         """Turns forks on if raftsim is the parent. A wrapper between the two, such as a
         container, has to be started for each process."""
         with suppress(OSError):
+            # Python's own descriptors cannot be inherited, so the others came with exec.
+            self.given = set(filter(get_inheritable, open_descriptors()))
+            self.given |= {pipe.input_fd, pipe.output_fd}
             given = socket(fileno=pipe.input_fd)
             peer = given.getsockopt(SOL_SOCKET, SO_PEERCRED, THREE_INTS.size)
             if THREE_INTS.unpack(peer)[0] == getppid():
@@ -59,8 +82,13 @@ class Forks:
             self.streams = THREE_INTS.unpack(attached[0][2]) if attached else ()
         return pipe.receive(ends=False, head=head)
 
+    def would_share(self) -> bool:
+        """Tells whether the imports have left a file or a map open. Each node needs its
+        own, so raftsim then has to start Python for each."""
+        return bool(open_descriptors() - self.given - {*self.streams}) or has_shared_map()
+
     def answer(self) -> None:  # returns both in this process and in the copy
-        if not self.streams:
+        if not self.streams or self.would_share():
             pipe.write_line(0)
         elif copy := fork_orphan():
             pipe.write_line(copy)
