@@ -66,6 +66,7 @@ struct sim_adapter {
     const uint8_t *unread, *unread_end; /* The rest of the received message. */
     char error[SIM_DESCRIPTION_SIZE];   /* Empty if there is none. */
     bool has_stopped; /* Whether `error` is the reason for a stop. */
+    size_t n_outputs_at_stop, n_reads_at_stop; /* Later ones do not count. */
     struct sim_calls *calls;
     bool may_fail; /* Whether `calls` is to be asked now. */
     struct sim_member_history *members; /* NULL without change(). */
@@ -258,9 +259,9 @@ static inline void *sim_adapter_calloc(size_t count, size_t size);
 static inline void *sim_adapter_realloc(void *memory, size_t size);
 
 /* Stops the node, as a server exits on an error. The function returns, but
- * nothing of the current step takes effect, and destroy() follows. The run
- * fails with `reason` unless a fault has failed a call or a write of the node
- * since its start. */
+ * what the node saves, sends or applies from then on is ignored, and destroy()
+ * follows. What it did before takes effect. The run fails with `reason` unless
+ * a fault has failed a call or a write of the node since its start. */
 static inline void sim_adapter_stop(void *node, const char *reason);
 
 #ifdef __cplusplus

@@ -137,6 +137,10 @@ static inline void sim_adapter_save_vote(void *node, uint64_t term,
 {
     struct sim_adapter *self = (struct sim_adapter *)node;
     struct sim_answers *answers = &self->answers;
+    if (self->has_stopped) {
+        return;
+    }
+
     bool is_same_term = term == self->saved.term;
     if (is_same_term && vote == self->saved.vote) {
         if (!answers->has_write) { /* This still takes the disk's time. */
@@ -174,6 +178,9 @@ sim_adapter__entry(uint64_t term, const void *command, size_t size)
 static inline void sim_adapter_truncate(void *node, uint64_t index)
 {
     struct sim_adapter *self = (struct sim_adapter *)node;
+    if (self->has_stopped) {
+        return;
+    }
     if (index == 0) {
         SIM_ADAPTER__FAIL(self, "it deleted entry 0, but indexes count from 1");
         return;
@@ -197,7 +204,7 @@ static inline void sim_adapter__save(struct sim_adapter *self, uint64_t index,
                           "it saved entry %llu, but the next one on its disk "
                           "is %llu",
                           (unsigned long long)index, (unsigned long long)next);
-    } else {
+    } else if (!self->has_stopped) {
         sim_adapter_truncate(self, index);
         sim_answers_append(&self->answers, entry);
     }
@@ -215,7 +222,7 @@ static inline void sim_adapter_apply(void *node, uint64_t index, uint64_t term,
                                      const void *command, size_t size)
 {
     struct sim_adapter *self = (struct sim_adapter *)node;
-    if (self->has_stray) {
+    if (self->has_stray || self->has_stopped) {
         return;
     }
     if (index != self->answers.told + self->answers.n_applied + 1) {
@@ -238,12 +245,16 @@ static inline void sim_adapter_apply(void *node, uint64_t index, uint64_t term,
     self->applied_write = self->answers.last_write;
 }
 
-/* Returns false if create() only saves again the snapshot that it loads. */
+/* Returns false if the node has stopped, or if create() only saves again the
+ * snapshot that it loads. */
 static inline bool
 sim_adapter__save_snapshot(struct sim_adapter *self,
                            const struct sim_snapshot *snapshot,
                            uint64_t keep_from)
 {
+    if (self->has_stopped) {
+        return false;
+    }
     if (!self->is_created &&
         sim_position_compare(snapshot->position, self->loaded_snapshot) == 0) {
         return false;
@@ -271,8 +282,10 @@ static inline void sim_adapter_restore(void *node,
                                        const struct sim_snapshot *snapshot)
 {
     struct sim_adapter *self = (struct sim_adapter *)node;
-    sim_answers_restore(&self->answers, snapshot->position, snapshot->image,
-                        snapshot->image_size);
+    if (!self->has_stopped) {
+        sim_answers_restore(&self->answers, snapshot->position, snapshot->image,
+                            snapshot->image_size);
+    }
 }
 
 /* --- members -------------------------------------------------------------- */
@@ -314,6 +327,9 @@ sim_adapter__take_members(struct sim_adapter *self,
                           const struct sim_configuration *members)
 {
     size_t highest = sim_members__write(members, NULL) - 1;
+    if (self->has_stopped) {
+        return false;
+    }
     if (self->members == NULL) {
         SIM_ADAPTER__FAIL(self, "it saved members, but has no change()");
         return false;
@@ -449,7 +465,12 @@ static inline void sim_adapter_stop(void *node, const char *reason)
 {
     struct sim_adapter *self = (struct sim_adapter *)node;
     bool has_reason = reason != NULL && reason[0] != '\0';
-    self->has_stopped = self->has_stopped || self->error[0] == '\0';
+    if (self->error[0] == '\0') {
+        sim_adapter__end_write(self);
+        self->has_stopped = true;
+        self->n_outputs_at_stop = self->answers.n_items;
+        self->n_reads_at_stop = self->answers.n_reads;
+    }
     self->may_fail = false;
     SIM_ADAPTER__FAIL(self, "%.150s",
                       has_reason ? reason : "no reason is given");

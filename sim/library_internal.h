@@ -167,6 +167,18 @@ static inline void sim_adapter__receive(struct sim_adapter *self,
     self->unread_end = self->unread;
 }
 
+/* Returns the index of a request's entry, for which the library has returned
+ * `index`. One that has stopped may return 0 after it has saved or sent it. */
+static inline uint64_t sim_adapter__index_of(const struct sim_adapter *self,
+                                             uint64_t index,
+                                             uint64_t end_before)
+{
+    if (index != 0 || !self->has_stopped) {
+        return index;
+    }
+    return self->answers.end > end_before ? self->answers.end : end_before + 1;
+}
+
 static inline void sim_adapter__propose(struct sim_adapter *self,
                                         const struct sim_input *input)
 {
@@ -182,10 +194,11 @@ static inline void sim_adapter__propose(struct sim_adapter *self,
         return;
     }
 
-    struct sim_position position;
-    position.term = view.hard_state.term;
-    position.index = self->library->propose(self, input->proposal.data,
+    uint64_t end_before = self->answers.end;
+    uint64_t index = self->library->propose(self, input->proposal.data,
                                             input->proposal.size);
+    struct sim_position position = {
+        view.hard_state.term, sim_adapter__index_of(self, index, end_before)};
     if (position.index != 0) {
         sim_answers_accept(&self->answers, tag, position);
     } else if (view.role == SIM_LEADER) {
@@ -250,8 +263,10 @@ static inline void sim_adapter__change(struct sim_adapter *self,
     }
 
     struct sim_change change = sim_adapter__change_of(self, input);
-    struct sim_position position = {view.hard_state.term,
-                                    self->library->change(self, &change)};
+    uint64_t end_before = self->answers.end;
+    uint64_t index = self->library->change(self, &change);
+    struct sim_position position = {
+        view.hard_state.term, sim_adapter__index_of(self, index, end_before)};
     if (position.index != 0) {
         sim_answers_accept(&self->answers, tag, position);
     } else {
@@ -340,13 +355,43 @@ static inline void sim_adapter__dispatch(struct sim_adapter *self,
     }
 }
 
+/* Drops the answers after the stop. If the node has done something for a
+ * request, that still counts as accepted, or its entry would be unexplained. */
+static inline void sim_adapter__cut_at_stop(struct sim_adapter *self)
+{
+    struct sim_answers *answers = &self->answers;
+    size_t count = self->n_outputs_at_stop;
+    for (size_t i = count; count > 0 && i < answers->n_items; i++) {
+        if (answers->items[i].kind == SIM_OUTPUT_ACCEPTED) {
+            answers->items[count++] = answers->items[i];
+        }
+    }
+    answers->n_items = count;
+    answers->n_reads = self->n_reads_at_stop;
+    answers->has_write = false;
+}
+
+/* Shows the entries that the library had applied after its last saves. */
+static inline enum sim_node_status
+sim_adapter__after_stop(struct sim_adapter *self, const struct sim_input *input,
+                        struct sim_outputs *outputs)
+{
+    if (input->kind == SIM_INPUT_WRITTEN) {
+        sim_answers_begin(&self->answers);
+        sim_answers_written(&self->answers, input->written.write_id);
+        sim_adapter__answer(self, outputs);
+    }
+    return SIM_NODE_STOPPED;
+}
+
 static inline enum sim_node_status
 sim_adapter__step(struct sim_node *base, const struct sim_input *input,
                   struct sim_outputs *outputs)
 {
     struct sim_adapter *self = (struct sim_adapter *)base;
     if (self->error[0] != '\0') {
-        return self->has_stopped ? SIM_NODE_STOPPED : SIM_NODE_REFUSED;
+        return self->has_stopped ? sim_adapter__after_stop(self, input, outputs)
+                                 : SIM_NODE_REFUSED;
     }
     sim_adapter__current = self;
     if (input->kind == SIM_INPUT_START) { /* Its answers began in create(). */
@@ -362,7 +407,8 @@ sim_adapter__step(struct sim_node *base, const struct sim_input *input,
     sim_adapter__dispatch(self, input);
     self->may_fail = false;
     if (self->has_stopped) {
-        outputs->count = 0;
+        sim_adapter__cut_at_stop(self);
+        sim_adapter__answer(self, outputs);
         return SIM_NODE_STOPPED;
     }
 

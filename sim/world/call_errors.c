@@ -76,8 +76,48 @@ void cluster__begin_calls(struct sim_cluster *cluster, uint32_t node,
     }
 }
 
-void cluster__go_down_on_call_error(struct sim_cluster *cluster, uint32_t node)
+/* A fault that waits for an event may crash the node in the midst of a step. */
+static bool is_up(const struct sim_machine *machine, uint64_t incarnation)
 {
+    return machine->node != NULL && machine->incarnation == incarnation;
+}
+
+/* A library that blocks has waited for each save before it went on. So these
+ * writes end now, and the messages and applied entries behind them follow. */
+static void complete_writes(struct sim_cluster *cluster, uint32_t node)
+{
+    struct sim_machine *machine = &cluster->machines[node];
+    struct sim_disk *disk = machine->disk;
+    uint64_t durable_before = machine->durable_write_id;
+    uint64_t incarnation = machine->incarnation;
+    uint64_t completes_us;
+    bool is_writing = sim_disk_is_writing(disk) && !sim_disk_is_hung(disk);
+    while (is_writing && sim_disk_complete(disk, sim_disk_generation(disk)) ==
+                             SIM_DISK_DONE) {
+        cluster__finish_writes(cluster, node);
+        is_writing = sim_disk_start_next(disk, cluster->now_us, &completes_us);
+    }
+
+    /* The node stops in that step too, which takes it down. */
+    if (is_up(machine, incarnation) &&
+        machine->durable_write_id > durable_before) {
+        step_of(cluster)->delivered = NULL;
+        cluster__report_written(cluster, node);
+    }
+}
+
+void cluster__go_down_on_call_error(struct sim_cluster *cluster, uint32_t node,
+                                    bool has_acted)
+{
+    struct sim_machine *machine = &cluster->machines[node];
+    uint64_t incarnation = machine->incarnation;
+    if (has_acted && machine->node != NULL) {
+        complete_writes(cluster, node);
+    }
+    if (!is_up(machine, incarnation)) {
+        return;
+    }
+
     sim_cluster_report_node(cluster, SIM_WORLD_DOWN_BY_CALL, node);
     cluster__go_down(
         cluster, node, false,

@@ -78,13 +78,45 @@ Saves, sends and allocations that fail, through sim/library.h.
 
   $ build "$stops"
   $ failing '"saves": "100%"'
-  $ raftsim run s.json --portable --node ./my.so | pick 'stop|restart|^AS EXP'
-  0.209 s node 2 stops after a failed call
-  0.219 s node 1 stops after a failed call
-  0.249 s node 3 stops after a failed call
+  $ raftsim run s.json --portable --node ./my.so --trace - | pick -o 'node . stops after a failed call|1.000 s nodes .* restart|^AS EXP.*'
+  node 2 stops after a failed call
+  node 1 stops after a failed call
+  node 3 stops after a failed call
   1.000 s nodes 1, 2, 3 restart
   AS EXPECTED (--node ./my.so)
   $ sweep test/failed-saves 10
+  PASSED
+
+## What a node has done before it stops is checked
+
+This library acknowledges an entry that it has failed to save. Its server then exits.
+
+  $ exits='s/if (sim_adapter_save_fails(node)) {/& ((struct raft *)((struct sim_adapter *)node)->raft)->peers[0].has_voted = 1;/
+  >   s/^ *raft_receive(.*;$/& if (((struct raft *)node->raft)->peers[0].has_voted) sim_adapter_stop(node, "disk");/'
+  $ build "$exits"; sweep test/failed-saves 10
+  PASSED
+  $ ignores='s/!raft->host.save_entry(/0 > raft->host.save_entry(/'
+  $ build "$exits; $ignores"; sweep test/failed-saves 10
+  FAILED
+  [1]
+
+So it is if the acknowledgement waits for another save, but not if the node stops before it.
+
+  $ saves_again='s/^ *sim_adapter_send(/sim_adapter_save_vote(node, ((struct sim_adapter *)node)->saved.term, ((struct sim_adapter *)node)->saved.vote); &/'
+  $ build "$exits; $ignores; $saves_again"; sweep test/failed-saves 10
+  FAILED
+  [1]
+  $ build "$stops; $ignores"; sweep test/failed-saves 10
+  PASSED
+
+## A node may stop directly after any save, send or apply (all)
+
+  $ build 's/^    sim_adapter_\(save_entry\|save_vote\|send\|apply\)(.*;$/& if (sim_adapter_allocation_fails(node)) sim_adapter_stop(node, "memory");/'
+  $ for each in test/churn-members test/members test/single-node; do
+  >   raftsim sweep $each --seeds 1..15 -j1 --portable --rules --set raft.failed_allocations=1% --node ./my.so 2>&1 | pick -o '^(PASSED|FAILED)'
+  > done
+  PASSED
+  PASSED
   PASSED
 
 ## A node may stop in any step, also with a late host (all)
