@@ -27,6 +27,9 @@ static const struct {
     [SIM_REMARK_LATE_CAMPAIGN] = {"late_campaign", SIM_REMARK_NEVER_FAILS},
     [SIM_REMARK_UNCONFIRMED] = {"unconfirmed", SIM_REMARK_NEVER_FAILS},
     [SIM_REMARK_MISSED] = {"missed", SIM_REMARK_FAILS},
+    [SIM_REMARK_DROPPED] = {"dropped", SIM_REMARK_FAILS},
+    [SIM_REMARK_NOT_CHECKED] = {"not_checked", SIM_REMARK_NEVER_FAILS},
+    [SIM_REMARK_ADAPTED] = {"adapted", SIM_REMARK_NEVER_FAILS},
 };
 
 const char *sim_remark_name(enum sim_remark_kind kind)

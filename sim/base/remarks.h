@@ -44,8 +44,12 @@ enum sim_remark_kind {
     SIM_REMARK_LATE_CAMPAIGN, /* a majority that began no term in time */
     SIM_REMARK_UNCONFIRMED,   /* a shrunk scenario that may have missed the
                                  situation of its failure */
-    /* This has SIM_REMARK_FAILS: */
-    SIM_REMARK_MISSED, /* a shrunk scenario that has missed that situation */
+    /* These have SIM_REMARK_FAILS: */
+    SIM_REMARK_MISSED,  /* a shrunk scenario that has missed that situation */
+    SIM_REMARK_DROPPED, /* an expectation that an option has removed */
+    /* These have SIM_REMARK_NEVER_FAILS: */
+    SIM_REMARK_NOT_CHECKED, /* any other that the run has not checked */
+    SIM_REMARK_ADAPTED,     /* a value that was changed for another Raft */
     SIM_REMARK_KIND_COUNT
 };
 

@@ -27,6 +27,9 @@ enum sim_check {
 /* Returns the name for people, such as "Election Safety". */
 const char *sim_property_heading(enum sim_property property);
 
+/* Returns what `count` comparisons were made of, such as "leaders". */
+const char *sim_property_unit(enum sim_property property, uint64_t count);
+
 /* Returns the identifier, such as "election_safety.second_leader_in_term". */
 const char *sim_check_name(enum sim_check check);
 

@@ -113,55 +113,65 @@ static const struct {
     /* `step` gets only steps with one of these outputs (sim_output_bit()), or
      * all steps if this is 0. */
     uint32_t outputs;
-    bool is_promise; /* Checked only in scenarios with "keeps_promises". */
+    bool is_promise;     /* Checked only in scenarios with "keeps_promises". */
+    const char *unit[2]; /* What is compared: one, and several. */
 } properties[] = {
     [SIM_ELECTION_SAFETY] =
         {"election_safety", TITLES("Election Safety", "paper, Figure 3"),
          "At most one leader is ever elected in a given term, with "
          "the votes of a majority by its log.",
-         .hidden = hides_leaders},
+         .hidden = hides_leaders, .unit = {"leader", "leaders"}},
     [SIM_LEADER_APPEND_ONLY] = {"leader_append_only",
                                 TITLES("Leader Append-Only", "paper, Figure 3"),
                                 "A leader never overwrites or deletes entries "
                                 "in its log; it only appends new ones.",
-                                .hidden = hides_leaders_log},
+                                .hidden = hides_leaders_log,
+                                .unit = {"change to a leader's log",
+                                         "changes to leaders' logs"}},
     [SIM_LOG_MATCHING] = {"log_matching",
                           TITLES("Log Matching", "paper, Figure 3"),
                           "If two logs have an entry with the same index and "
                           "term, they are identical up to it.",
-                          .hidden = hides_log},
+                          .hidden = hides_log,
+                          .unit = {"change to a log", "changes to logs"}},
     [SIM_LEADER_COMPLETENESS] = {"leader_completeness",
                                  TITLES("Leader Completeness",
                                         "paper, Figure 3"),
                                  "An entry that is committed in a term is in "
                                  "the logs of the leaders of all later terms.",
-                                 .hidden = hides_leaders_log},
+                                 .hidden = hides_leaders_log,
+                                 .unit = {"new leader's log",
+                                          "new leaders' logs"}},
     [SIM_STATE_MACHINE_SAFETY] =
         {"state_machine_safety",
          TITLES("State Machine Safety", "paper, Figure 3"),
          "All servers apply the same entry at an index, in the same order.",
          .hidden = NULL, .step = check_applied,
-         .outputs = 1u << SIM_OUTPUT_APPLY | 1u << SIM_OUTPUT_RESTORE},
+         .outputs = 1u << SIM_OUTPUT_APPLY | 1u << SIM_OUTPUT_RESTORE,
+         .unit = {"commit or applied entry", "commits and applied entries"}},
     [SIM_ONE_VOTE_PER_TERM] =
         {"one_vote_per_term", TITLES("One Vote per Term", "paper, 5.2"),
          "A server votes at most once in a term, even across crashes.",
-         .hidden = hides_vote},
+         .hidden = hides_vote, .unit = {"vote", "votes"}},
     [SIM_MONOTONIC_TERM] =
         {"monotonic_term", TITLES("Monotonic Term", "paper, 5.1"),
          "A server's term never goes back, even across crashes.",
-         .hidden = hides_term},
+         .hidden = hides_term,
+         .unit = {"term shown or stored", "terms shown or stored"}},
     [SIM_MONOTONIC_COMMIT] = {"monotonic_commit",
                               TITLES("Monotonic Commit Index",
                                      "paper, Figure 2"),
                               "A server's commit index never goes back between "
                               "restarts, and never passes the end of its log.",
-                              .hidden = hides_commit_index},
+                              .hidden = hides_commit_index,
+                              .unit = {"commit index", "commit indexes"}},
     [SIM_DURABLE_BEFORE_ACKNOWLEDGED] =
         {"durable_before_acknowledged",
          TITLES("Durable before Acknowledged", "paper, Figure 2"),
          "A server sends a vote or an acknowledgement only when what it "
          "promises is durable.",
-         .hidden = hides_storage},
+         .hidden = hides_storage,
+         .unit = {"message or restart", "messages and restarts"}},
     [SIM_COMMITTED_ON_QUORUM] =
         {"committed_on_quorum", TITLES("Committed on a Quorum", "paper, 5.3"),
          "An entry that a server has committed is durable on a majority of the "
@@ -170,7 +180,7 @@ static const struct {
          "on at least one voter that is not a witness. A server that has it "
          "never drops it in the term of the commit or a later one, unless its "
          "own write has failed.",
-         .hidden = hides_log},
+         .hidden = hides_log, .unit = {"entry", "entries"}},
     [SIM_ONE_CHANGE_AT_A_TIME] =
         {"one_change_at_a_time",
          TITLES("One Change at a Time", "dissertation, 4.1"),
@@ -179,39 +189,43 @@ static const struct {
          "a time, or enters a joint configuration with the previous voters, or "
          "leaves it for the new ones. Learners may change at any time. It "
          "changes only what it was asked to.",
-         .hidden = hides_changes},
+         .hidden = hides_changes,
+         .unit = {"change of members", "changes of members"}},
     [SIM_CONFIGURATION_MATCHES_LOG] =
         {"configuration_matches_log",
          TITLES("Configuration Matches Log", "dissertation, 4.1"),
          "A server's members are those of the latest configuration in its log, "
          "committed or not.",
-         .hidden = hides_members},
+         .hidden = hides_members, .unit = {"configuration", "configurations"}},
     [SIM_SNAPSHOT_OF_COMMITTED] =
         {"snapshot_of_committed",
          TITLES("Snapshot of Committed Entries", "dissertation, 5.1"),
          "A snapshot covers only committed entries, and never replaces one "
          "that covers more.",
-         .hidden = hides_snapshots},
+         .hidden = hides_snapshots,
+         .unit = {"view of a snapshot", "views of snapshots"}},
     [SIM_SNAPSHOT_EQUALS_REPLAY] =
         {"snapshot_equals_replay",
          TITLES("Snapshot Equals Replay", "dissertation, 5.1"),
          "A snapshot has the state and the members that replaying the log up "
          "to it gives, from the moment at which it is written.",
-         .hidden = hides_images},
+         .hidden = hides_images, .unit = {"snapshot", "snapshots"}},
     [SIM_EXACTLY_ONCE] =
         {"exactly_once", TITLES("Exactly Once", "dissertation, 6.3"),
          "A client's command is in the log as it was sent, once for each time "
          "that a leader accepted it, and never if it was rejected. A command "
          "of a session is applied once, and never after the session was "
          "closed.",
-         .hidden = NULL},
+         .hidden = NULL,
+         .unit = {"command or session", "commands and sessions"}},
     [SIM_LINEARIZABILITY] = {"linearizability",
                              TITLES("Linearizability",
                                     "dissertation, 6.3 and 6.4"),
                              "The results that clients got fit one order of "
                              "all operations, in which each takes effect at "
                              "one moment between its call and its answer.",
-                             .hidden = NULL},
+                             .hidden = NULL,
+                             .unit = {"operation", "operations"}},
     [SIM_PROGRESS] =
         {"progress", TITLES("Progress", "paper, 5.6"),
          "When no fault is active, a leader is elected, a new entry is "
@@ -220,15 +234,15 @@ static const struct {
          "working majority does so while the other nodes stay broken. With "
          "\"keeps_promises\", every request is answered and every feature "
          "works, too.",
-         .hidden = NULL},
+         .hidden = NULL, .unit = {"wait for progress", "waits for progress"}},
     {"settings_obeyed", TITLES("Settings Obeyed", "with \"keeps_promises\""),
      "A server obeys each setting that its implementation promises to obey, "
      "such as pre-vote, catch-up and the limits on messages.",
-     .is_promise = true},
+     .is_promise = true, .unit = {"use of a setting", "uses of settings"}},
     {"client_programs", TITLES("Client Programs' Checks", "with \"programs\""),
      "No client program of a server's file exits with a code that reports a "
      "failure.",
-     .hidden = NULL},
+     .hidden = NULL, .unit = {"exit of a program", "exits of programs"}},
 };
 
 #define N_PROPERTIES (sizeof properties / sizeof *properties)
@@ -256,6 +270,12 @@ const char *sim_property_heading(enum sim_property property)
 {
     assert((unsigned)property < N_PROPERTIES);
     return properties[property].heading;
+}
+
+const char *sim_property_unit(enum sim_property property, uint64_t count)
+{
+    assert((unsigned)property < N_PROPERTIES);
+    return properties[property].unit[count != 1];
 }
 
 const char *sim_property_text(enum sim_property property)

@@ -57,14 +57,6 @@ struct sim_phrase expect__key_text(const char *name)
     return phrase;
 }
 
-/* Inclusive bounds on how much one counter of the sample grows in a window. */
-struct count {
-    const char *what; /* its name in keys: "write_error" */
-    uint64_t at_least, at_most;
-    size_t field; /* its offset in struct sim_expect_sample */
-    enum sim_symptom_kind too_few, too_many; /* what a miss is reported as */
-};
-
 static void check_count(struct sim_expect_tracker *tracker,
                         const struct window_state *state, uint64_t end_us,
                         const struct count *count,
@@ -253,20 +245,13 @@ static void check_log_terms(struct sim_expect_tracker *tracker,
     }
 }
 
-/* How many leading `counts` in expect__check() need the nodes' inner state. */
-#define COUNTS_OF_STATE 4u
-
 #define FIELD(field) offsetof(struct sim_expect_sample, field)
 
-void expect__check(struct sim_expect_tracker *tracker,
-                   const struct window_state *state, uint64_t end_us,
-                   const struct sim_expect_sample *sample)
+struct counts expect__counts_of(const struct window_state *state)
 {
-    assert(state->phase != AHEAD);
-    assert(state->window->from_us <= end_us);
     const struct sim_expect_window *window = state->window;
     uint64_t answers = state->answers != NULL ? state->answers->at_least : 0;
-    const struct count counts[] = {
+    return (struct counts){{
         {"commit", window->commits_at_least, window->commits_at_most,
          FIELD(commits), SIM_SYMPTOM_FEW_COMMITS, SIM_SYMPTOM_MANY_COMMITS},
         {"election", window->elections_at_least, window->elections_at_most,
@@ -287,10 +272,20 @@ void expect__check(struct sim_expect_tracker *tracker,
         {"refused_start", window->refused_starts_at_least, SIM_UNLIMITED,
          FIELD(refused_starts), SIM_SYMPTOM_FEW_REFUSED_STARTS,
          SIM_SYMPTOM_NONE},
-    };
-    for (size_t i = tracker->hides_state ? COUNTS_OF_STATE : 0;
-         i < sizeof counts / sizeof *counts; i++) {
-        check_count(tracker, state, end_us, &counts[i], sample);
+    }};
+}
+
+void expect__check(struct sim_expect_tracker *tracker,
+                   struct window_state *state, uint64_t end_us,
+                   const struct sim_expect_sample *sample)
+{
+    assert(state->phase != AHEAD);
+    assert(state->window->from_us <= end_us);
+    const struct sim_expect_window *window = state->window;
+    const struct counts counts = expect__counts_of(state);
+    for (size_t i = tracker->hides_state ? EXPECT_COUNTS_OF_STATE : 0;
+         i < EXPECT_COUNTS; i++) {
+        check_count(tracker, state, end_us, &counts.items[i], sample);
     }
     expect__check_answered_within(tracker, state, end_us);
     if (tracker->hides_state) {

@@ -83,8 +83,10 @@ static void close_window(struct sim_expect_tracker *tracker,
                          const struct sim_expect_sample *sample)
 {
     uint64_t until_us = state->window->until_us;
-    expect__check(tracker, state, until_us < now_us ? until_us : now_us,
-                  sample);
+    state->end = *sample;
+    state->end_us = until_us < now_us ? until_us : now_us;
+    state->is_checked = true;
+    expect__check(tracker, state, state->end_us, sample);
     state->phase = CLOSED;
     tracker->n_awaiting -= !state->had_leader;
     tracker->n_awaiting -= state->awaits_election;
@@ -261,6 +263,10 @@ uint32_t sim_expect_finish(struct sim_expect_tracker *tracker, uint64_t now_us,
     }
     if (is_cut_short(tracker, violation)) {
         tracker->n_missed = tracker->n_missed_by_end;
+        for (uint32_t i = 0; i < tracker->count; i++) {
+            struct window_state *state = &tracker->windows[i];
+            state->is_checked &= state->window->until_us != SIM_UNLIMITED;
+        }
     }
     check_violation(tracker, violation);
     for (uint32_t i = 0; i < tracker->n_missed; i++) {

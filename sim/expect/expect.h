@@ -13,6 +13,7 @@
 #define SIM_EXPECT_H
 
 #include "sim/check/checker.h"
+#include "sim/expect/listing.h"
 #include "sim/model/log_tree.h"
 #include "sim/scenario/scenario.h"
 #include "sim/stall/stall.h"
@@ -100,6 +101,10 @@ void sim_expect_follow_waits(struct sim_expect_tracker *tracker,
 void sim_expect_remark(const struct sim_expect_tracker *tracker,
                        const struct sim_scenario *scenario,
                        struct sim_remarks *remarks);
+
+/* Adds the expectations of all time windows, with their results so far. */
+void sim_expect_list(const struct sim_expect_tracker *tracker,
+                     struct sim_expectations *list);
 
 void sim_expect_free(struct sim_expect_tracker *tracker);
 

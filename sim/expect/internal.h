@@ -54,6 +54,12 @@ struct window_state {
     uint32_t elected;          /* The first leader elected within it. */
     uint64_t led_until_us;     /* When the expected leader last led, or 0. */
     uint32_t wait_window;      /* Its id in `clients`, for waits; or 0. */
+
+    /* The rest is set when it closes. `end` keeps only its counts. */
+    struct sim_expect_sample end;
+    uint64_t end_us;
+    uint64_t n_waits, longest_wait_us; /* Only with `wait_window`. */
+    bool is_checked; /* Its time had come, and its misses count. */
 };
 
 /* A miss, and what is needed to complete its text. */
@@ -99,9 +105,28 @@ void expect__note(struct sim_expect_tracker *tracker,
                   const char *format, ...)
     __attribute__((format(printf, 6, 7)));
 
+/* Inclusive bounds on how much one counter of the sample grows in a window. */
+struct count {
+    const char *what; /* its name in keys: "write_error" */
+    uint64_t at_least, at_most;
+    size_t field; /* its offset in struct sim_expect_sample */
+    enum sim_symptom_kind too_few, too_many; /* what a miss is reported as */
+};
+
+#define EXPECT_COUNTS 9u
+
+/* So many of the first counts need the nodes' inner state. */
+#define EXPECT_COUNTS_OF_STATE 4u
+
+struct counts {
+    struct count items[EXPECT_COUNTS];
+};
+
+struct counts expect__counts_of(const struct window_state *state);
+
 /* Checks a window against the state at its end, `end_us`. */
 void expect__check(struct sim_expect_tracker *tracker,
-                   const struct window_state *state, uint64_t end_us,
+                   struct window_state *state, uint64_t end_us,
                    const struct sim_expect_sample *sample);
 
 /* Returns a count's name as text: "write error" for "write_error". */
@@ -111,8 +136,7 @@ struct sim_phrase expect__key_text(const char *name);
 
 /* Checks "answered_within", and notes a miss if a client waited too long. */
 void expect__check_answered_within(struct sim_expect_tracker *tracker,
-                                   const struct window_state *state,
-                                   uint64_t end_us);
+                                   struct window_state *state, uint64_t end_us);
 
 /* Appends the description of the wait to the text of such a miss. */
 void expect__add_wait(struct missed *missed);

@@ -33,8 +33,7 @@ void sim_expect_measure_waits(struct sim_expect_tracker *tracker,
 }
 
 void expect__check_answered_within(struct sim_expect_tracker *tracker,
-                                   const struct window_state *state,
-                                   uint64_t end_us)
+                                   struct window_state *state, uint64_t end_us)
 {
     if (state->wait_window == 0) {
         return;
@@ -44,6 +43,8 @@ void expect__check_answered_within(struct sim_expect_tracker *tracker,
         sim_clients_count_waits(tracker->clients, state->wait_window, end_us);
     const struct sim_wait *wait =
         sim_clients_longest_wait(tracker->clients, state->wait_window, end_us);
+    state->n_waits = counts.all;
+    state->longest_wait_us = wait->waited_us;
     if (wait->waited_us <= within_us) {
         /* An operation that was given up will never be answered. */
         wait =

@@ -77,6 +77,7 @@ static void go_on(struct sim_audit *audit)
         check = &audit__checks[++audit->row];
     }
     audit->goes_on = check->state != NULL;
+    audit->is_finished = !audit->goes_on;
     audit->check_began_us = cluster->now_us;
     audit->began_us = cluster->now_us;
     audit->attempt_us = cluster->now_us;

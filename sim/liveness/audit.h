@@ -29,8 +29,9 @@ struct sim_audit {
     struct sim_operator *op; /* The simulated admin, who changes members. */
     struct sim_progress *progress; /* The waits for a new commit. */
     struct sim_set reliable;       /* The nodes that the checks may count on. */
-    bool is_whole; /* No fault stays, and all nodes are in `reliable`. */
-    bool goes_on;  /* The audit has begun and is not over. */
+    bool is_whole;    /* No fault stays, and all nodes are in `reliable`. */
+    bool goes_on;     /* The audit has begun and is not over. */
+    bool is_finished; /* It has come to the end of its checks. */
 
     size_t row;              /* The current check's index among all checks. */
     uint32_t node;           /* The node that the check is about. */

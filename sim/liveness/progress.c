@@ -94,6 +94,9 @@ static void reach(struct sim_progress *progress)
         progress->cluster->traits.lacks_service && !has_new_success(progress);
     if (progress->cluster->checker != NULL && !progress->is_unproved) {
         sim_checker_progress(progress->cluster->checker, true, NULL);
+        progress->n_reached++;
+        progress->longest_us = sim_max(
+            progress->longest_us, progress->reached_us - progress->since_us);
     }
 }
 
@@ -177,10 +180,12 @@ static void look_for_end(struct sim_progress *progress, uint32_t exits)
 static bool keep_faults(struct sim_progress *progress)
 {
     progress->tolerance.is_demanded = false;
-    bool stay = progress->cluster->scenario->expect.despite_faults &&
-                !sim_faults_is_calm(progress->faults) &&
-                sim_majority_tolerates_faults(&progress->tolerance);
+    bool is_wanted = progress->cluster->scenario->expect.despite_faults &&
+                     !sim_faults_is_calm(progress->faults);
+    bool stay =
+        is_wanted && sim_majority_tolerates_faults(&progress->tolerance);
     if (!stay) {
+        progress->has_healed_instead |= is_wanted;
         sim_faults_heal(progress->faults);
     }
     return stay;
@@ -211,6 +216,12 @@ void sim_progress_look(struct sim_progress *progress, bool fault_ended)
         begin(progress);
     } else if (!calm && progress->waits) {
         call_off(progress);
+    }
+    if (calm && !progress->was_calm) {
+        progress->broken_us +=
+            progress->cluster->now_us - progress->broken_since_us;
+    } else if (!calm && progress->was_calm) {
+        progress->broken_since_us = progress->cluster->now_us;
     }
     progress->seen_faults = count;
     progress->seen_changes = progress->cluster->counts.changes;

@@ -76,6 +76,13 @@ struct sim_progress {
     uint64_t backlog;      /* Uncommitted entries after the last such wait. */
     bool is_unproved; /* The last wait ended without a write that was seen. */
     struct sim_symptom missed; /* The first failure of liveness, or all zero. */
+
+    /* These are only for the report. */
+    uint64_t n_reached;  /* The waits that have succeeded, */
+    uint64_t longest_us; /* and the longest of them. */
+    uint64_t broken_us;  /* Time in which the cluster did not have to work. */
+    uint64_t broken_since_us; /* When such a time last began. */
+    bool has_healed_instead;  /* Faults that were to stay have been healed. */
 };
 
 /* Heals the faults at the end of the scenario's duration, unless they must be

@@ -7,6 +7,7 @@
 #include "sim/check/survivable.h"
 #include "sim/clients/clients.h"
 #include "sim/random/distribution.h"
+#include "sim/run/expectations.h"
 #include "sim/run/internal.h"
 #include "sim/scenario/scenario.h"
 #include "sim/world/network.h"
@@ -204,4 +205,5 @@ void sim_simulation_remark(struct sim_simulation *simulation,
             "no fault stayed to the end, because there was none, or "
             "because a correct Raft need not work with it");
     }
+    simulation__remark_unchecked(simulation, remarks);
 }

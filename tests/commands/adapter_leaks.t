@@ -50,6 +50,17 @@ Memory that an adapter with ASan leaves after destroy(). `build CODE` runs the c
   UNDECIDED: the run may have taken another way (--node ./l.so)
   A search of its scenario did not find the same failure in 2 runs, with the
 
+## The options of LeakSanitizer give the verdict that it gives (all)
+
+  $ build 'char *name = malloc(3);'; echo leak:extra >known.txt; echo leak:other >other.txt
+  $ for option in max_leaks=1 report_objects=0 suppressions=other.txt suppressions=known.txt; do
+  >   LSAN_OPTIONS=$option strictly run s.json >out; echo "$option $?"
+  > done
+  max_leaks=1 3
+  report_objects=0 3
+  suppressions=other.txt 3
+  suppressions=known.txt 0
+
 ## A leak is shrunk (all)
 
   $ build 'void *lost = malloc(8);'; strictly run s.json --failures f >/dev/null

@@ -28,10 +28,11 @@ Another Raft, the toy of tests/nodes, behind an adapter.
   $ pick -o 'not evaluated: it does not (show its commit index|take snapshots)$' <out | sort -u
   not evaluated: it does not show its commit index
   not evaluated: it does not take snapshots
-  $ pick -o '^holds Committed on a Quorum \(paper, 5.3\) ' <out
-  holds Committed on a Quorum (paper, 5.3)
+  $ pick -o '^holds Committed on a Quorum' <out
+  holds Committed on a Quorum
   $ run transfer --details | pick '^lacks'
   lacks transfer (required), pre_vote (optional), check_quorum (optional)
+  [1]
   $ run leader-crash --json | pick -o '"lacks":[^]]*],"is_without":[^]]*]'
   "lacks":[],"is_without":["pre_vote","check_quorum"]
   $ raftsim run ../scenarios/leader-crash.json --details | grep -c lacks

@@ -34,7 +34,7 @@ A black box of the native kit says when it leads: in a line that it prints, or i
 ## Without a term, the verdict does not claim that check
 
   $ settings '"line": "elected *"'; run halves.json >out; pick 'Election Safety' <out | tr -s ' '
-  ? Election Safety (paper, Figure 3) not evaluated: it is a black box
+  ? Election Safety not evaluated: it is a black box
   $ unwrap <out | pick -o 'hit the node that [a-z ]*'
   hit the node that has last said that it leads
 

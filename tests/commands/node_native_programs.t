@@ -24,7 +24,7 @@ Client programs under the native kit. tests/nodes/native/client.c says what each
 ## A program passes a correct server, repeats its run, and learns when the faults are over (all)
 
   $ beside "$(program check)"; verdict crash.json --double-check 1
-  holds Progress (paper, 5.6) 3
+  holds Progress 3 waits for progress
   holds Client Programs' Checks (with "programs") 1
   AS EXPECTED
   $ RAFTSIM_PRINTS=1 run calm.json --trace - | pick -o 'everything heals|learn that the faults are over|program 1: last check|exits with 0' | sort -u
@@ -221,12 +221,12 @@ A single run gets a remark, and the program's checks are not said to hold.
   >   alone "$(program "${kind%|*}" '' "${kind#*|}")"; verdict crash.json | grep -v Linear
   >   refusing tired; run calm.json --set expect.progress_within=4s | unwrap | pick -o 'the client programs could not write|FAILED: progress'
   > done
-  holds Progress (paper, 5.6) 1
+  holds Progress 1 wait for progress
   holds Client Programs' Checks (with "programs") 1
   AS EXPECTED
   the client programs could not write
   FAILED: progress
-  holds Progress (paper, 5.6) 1
+  holds Progress 1 wait for progress
   holds Client Programs' Checks (with "programs") 1
   AS EXPECTED
   the client programs could not write
@@ -310,7 +310,7 @@ The server is not blamed if a program has stopped asking, or if its output waits
   $ example=../tests/nodes/native/go/client; rm client; CGO_ENABLED=0 go build -o client $example/client.go
   $ [ "$(grep -c . $example/client.go)" -le 35 ]
   $ cp $example/client.json mine.json; verdict crash.json
-  holds Progress (paper, 5.6) 1
+  holds Progress 1 wait for progress
   holds Client Programs' Checks (with "programs") 1
   AS EXPECTED
   $ sed -i "1a$stale" mine.json; run crash.json | pick -o 'key [0-9]+ was written, but is missing' | sed 's/[0-9][0-9]*/N/' | uniq

@@ -15,10 +15,10 @@ This is the interpreter itself, since a wrapper of it takes long to start.
 
   $ scenario '"faults": [{"at": "400ms", "crash": "leader", "for": "200ms"}]' >y.json
   $ run y.json --details --double-check 1 --node "$(interpreter) $template" |
-  > pick -o '.*elected.*|.*twice.*|.*Durable before Acknowledged \(paper, Figure 2\)|AS EXPECTED'
+  > pick -o '.*elected.*|.*twice.*|.*Durable before Acknowledged|AS EXPECTED'
   leaders 2 elected, highest term 2
   double check run twice, identical in every step
-  ? Durable before Acknowledged (paper, Figure 2)
+  ? Durable before Acknowledged
   AS EXPECTED
 
 ## The step of a program that was wrong is named (all)

@@ -74,18 +74,18 @@ A voter that does the same is still accused.
   $ story "$power"
   $ unseen() { run "$1" | pick 'Durable|not evaluated: it does not show its (log|vote)'; }
   $ unseen ''
-  holds Durable before Acknowledged (paper, Figure 2) 3
+  holds Durable before Acknowledged 3 messages and restarts
   $ unseen raftsim
-  ? Durable before Acknowledged (paper, Figure 2) not evaluated: raftsim does the storing for it
+  ? Durable before Acknowledged not evaluated: raftsim does the storing for it
   $ unseen 'no-log no-vote'
-  ? Leader Append-Only (paper, Figure 3) not evaluated: it does not show its log
-  ? Log Matching (paper, Figure 3) not evaluated: it does not show its log
-  ? Leader Completeness (paper, Figure 3) not evaluated: it does not show its log
-  ? One Vote per Term (paper, 5.2) not evaluated: it does not show its vote
-  holds Durable before Acknowledged (paper, Figure 2) 1
-  ? Committed on a Quorum (paper, 5.3) not evaluated: it does not show its log
+  ? Leader Append-Only not evaluated: it does not show its log
+  ? Log Matching not evaluated: it does not show its log
+  ? Leader Completeness not evaluated: it does not show its log
+  ? One Vote per Term not evaluated: it does not show its vote
+  holds Durable before Acknowledged 1 message or restart
+  ? Committed on a Quorum not evaluated: it does not show its log
   $ story '"faults": []'; unseen ''
-  ? Durable before Acknowledged (paper, Figure 2) never evaluated
+  ? Durable before Acknowledged never evaluated
 
 ## A restart is held against what was promised (all)
 

@@ -268,8 +268,8 @@ After many right values, that is the server's defect.
 
   $ scenario '"workload": {"clients": 12, "rate": "max", "timeout": "5ms"}, "disk": {"fsync": "30ms"},
   >   "expect": {"progress_within": "10s"}' >slow.json
-  $ run slow.json --trace trace | pick '^AS EXP|Progress' | sed 's/ [0-9]*$//'
-  holds Progress (paper, 5.6)
+  $ run slow.json --trace trace | pick '^AS EXP|Progress' | sed 's/ [0-9].*//'
+  holds Progress
   AS EXPECTED
   $ pick -o 'refused \(by raftsim.*' <trace | uniq
   refused (by raftsim, because the node has a backlog)

@@ -67,7 +67,7 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
   The node lacks what the scenario requires: members.
   [1]
   $ raftsim run add-server --node $tick --portable | tail -n 1
-  AS EXPECTED (--node ../build/tests/tick.so)
+  AS EXPECTED; 7 expectations not checked (--node ../build/tests/tick.so)
 
 ## --election-timeout scales every time, defaults and rates included
 

@@ -35,10 +35,10 @@ Two nemeses, each of which acts in any seed.
 
 ## The summary tells how it went
 
-  $ good --details | pick -o 'AS EXPECTED|times evaluated|^history| of [0-9]+ points reached$'
+  $ good --details | pick -o 'AS EXPECTED|compared$|^history| of [0-9]+ points reached$'
   history
   of \d+ points reached (re)
-  times evaluated
+  compared
   AS EXPECTED
   $ good --situations | grep -c '^      snapshot_made  '
   1
@@ -87,7 +87,7 @@ Two nemeses, each of which acts in any seed.
   "situations":{"split_vote":0,
   $ good --json --no-checks | members append_repeated
   "append_repeated":0
-  $ unmet --json | members pointer
+  $ unmet --json | pick -o '"unmet":[^]]*' | members pointer
   "pointer":"/expect/commits_at_least"
   [1]
   $ violated --json | pick -o '"property":"progress"|"last_steps":\["'

@@ -181,7 +181,7 @@ What came from standard input cannot be read again by a command alone.
   1 of 1 scenario as expected (raftsim's built-in library)
   $ run -q good.json good.json 2>/dev/null
   2 of 2 scenarios as expected (raftsim's built-in library)
-  $ run --quiet good.json unmet.json | pick -o '^FAILED.*|times evaluated'
+  $ run --quiet good.json unmet.json | pick -o '^FAILED.*|compared$'
   FAILED: an expectation was not met (raftsim's built-in library)
   [1]
 

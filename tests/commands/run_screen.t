@@ -2,7 +2,13 @@
 
   $ forget='"faults": [{"at": "500ms", "crash": "all", "lost_writes": "200ms", "for": "10ms"}]'
   $ fits() { "$@" >out; fold -w 80 out | awk 'NR == 25 { print "too long" }'; pick -o '^FAILED[^(]*|^To [a-z]*' <out | xargs; }
-  $ passes() { raftsim run "$@" >out; awk -v file="$1" 'NR == 25 || (length > 80 && !/^To /) { print file ": " $0 }' out; }
+
+Only the timeline of the script and the expectations may make a pass longer. The timeline has at least three rows.
+
+  $ passes() {
+  >   raftsim run "$@" >out; awk -v file="$1" 'length > 80 && !/^To / { print file ": " $0 }' out
+  >   awk -v file="$1" '/^[^ ]/ { own = /^Expectations/ } !own && !/^ +([0-9.]+ s|\.\.\.)  / && ++rows == 25 - 3 { print file ": too long" }' out
+  > }
 
 ## A failure has the violation, the verdict and two commands
 
@@ -80,23 +86,23 @@
     0.900 s  the partition ends
     1.051 s  the run of 5 nodes ends, with 29 entries committed
   
-    Election Safety       held, checked 254 times
-    Leader Append-Only    held, checked 31 times
-    Log Matching          held, checked 141 times
-    Leader Completeness   held, checked 1 time
-    State Machine Safety  held, checked 501 times
+    Election Safety       held for 2 leaders
+    Leader Append-Only    held for 31 changes to leaders' logs
+    Log Matching          held for 141 changes to logs
+    Leader Completeness   held for 1 new leader's log
+    State Machine Safety  held for 264 commits and applied entries
     hash                  4eb669cd8301bf57
     The same seed gives this run and this hash. --details prints more.
+  Expectations:
+    progress_within 10s: 3 waits for a commit took at most 0.282 s; it does not
+      limit the 0.500 s with faults
   
   AS EXPECTED (raftsim's built-in library)
   $ raftsim run s.json --double-check 1 | grep -v 'double check' | diff - out
-  $ raftsim run s.json --details | pick '^hash|Figure 3'
+  $ raftsim run s.json --details | pick '^hash|Safety'
   hash 4eb669cd8301bf57
-  holds Election Safety (paper, Figure 3) 254
-  holds Leader Append-Only (paper, Figure 3) 31
-  holds Log Matching (paper, Figure 3) 141
-  holds Leader Completeness (paper, Figure 3) 1
-  holds State Machine Safety (paper, Figure 3) 501
+  holds Election Safety 2 leaders
+  holds State Machine Safety 264 commits and applied entries
 
 ## A pass says which properties it did not fully check
 
@@ -104,6 +110,7 @@
   $ raftsim run s.json --node ../build/tests/tick.so --rules | pick 'not checked|^Not tested|rules'
   Leader Completeness not checked: no leader was elected after a commit
   other properties 5 held, 2 held in part, 5 not checked
+  keeps_rules: no rule was broken in 983 steps
   Not tested: its reads, its answers to clients and its state machine. raftsim
   * rules cannot be checked for this node; --details says why. (glob)
   $ raftsim run s.json --no-checks | pick 'held|CHECKS'
@@ -163,8 +170,8 @@
 ## A shortened timeline accounts for every leader
 
   $ raftsim run test/churn >out; pick 'more events' <out
-  ... 63 more events, with 10 new leaders ('--trace -' has every step)
-  $ echo $(($(grep -c 'becomes leader' out) + $(pick -o '[0-9]+ new leader' <out | tr -dc 0-9))) elected
+  ... 67 more events, with 12 new leaders ('--trace -' has every step)
+  $ echo $(($(grep -c 'becomes leader' out) + $(pick -o 'with [0-9]+ new leader' <out | tr -dc 0-9))) elected
   13 elected
   $ raftsim run test/churn --details | pick -o '[0-9]+ elected'
   13 elected
@@ -177,7 +184,7 @@
   $ scenario "\"faults\": [$(printf '{"at": "%sms", "crash": 1},' {300..600}) {\"at\": \"700ms\", \"restart\": 1}]" >$long/s.json
   $ passes $long/s.json --node $long/tick.so --rules; pick '^/faults/1:|more lines|^AS' <out
   /faults/1: the step "crash" had no effect: no node that it selected was up
-  ... and 99 more lines, which --details prints
+  ... and 100 more lines, which --details prints
   AS EXPECTED (--node ...er-26/folder-27/folder-28/folder-29/folder-30//tick.so)
   $ scenario '"nodes": 128, "workload": {"clients": 0}, "faults": [{"at": "1ms", "crash": "all", "for": "900ms"},
   >   {"at": "910ms", "partition": ["a majority", "rest"]}]' >s.json

@@ -6,7 +6,7 @@ that are off, and the features that the node lacks.
   $ complete=../tests/nodes/complete.py
   $ echo '{"description": "For a test.", "nodes": 3, "duration": "1s", "workload": {"clients": 2}}' >reads.json
   $ echo '{"description": "For a test.", "nodes": 3, "duration": "1s", "workload": {"clients": 2, "operations": {"set": 1}}}' >writes.json
-  $ service() { pick -A 1 'State Machine S|Exactly Once|Linearizability' | grep -E 'State M|Exactly|Linear|for its' | sed 's/ (.*//'; }
+  $ service() { pick -A 1 'State Machine S|Exactly Once|Linearizability' | grep -E 'State M|Exactly|Linear|for its' | sed -E 's/ [0-9].*| (not|never) eval.*//'; }
   $ paragraph() { sed -n "/$1/,/^\$/p" | xargs -d '\n' | tr -s ' ' | sed 's/^ //; s/ $//'; }
   $ declaring() {
   >   sed "s|^for line in sys.stdin.*|&\n    if '\"start\"' in line and '\"life\"' not in line: print('{\"declare\": {$1}}', flush=True); continue|" $template >mine.py

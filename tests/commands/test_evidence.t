@@ -25,24 +25,24 @@ What a verdict of `raftsim test` rests on, and when it is printed.
   $ for seed in 1 2; do raftsim run test/churn --seed $seed --node ./tick.so --portable --rules --json | counts; done |
   >   awk '{ sum[$1] += $2 } END { for (name in sum) print name, sum[name] }' | sort | diff - <(counts <r.json | sort)
   $ count=$(counts <r.json | sed -n 's/^log_matching //p'); [ "$count" -gt 0 ]
-  $ tr -d , <out | pick "^Log Matching.* $count$" | sed "s/$count/N/"
+  $ tr -d , <out | pick "^Log Matching.* $count " | sed "s/$count/N/"
   Log Matching (paper Figure 3) held N
-  $ pick "Log Matching" <r.xml | sed "s/$count/N/"
+  $ pick "Log Matching" <r.xml | sed "s/$count/N/; s/for [0-9,]*/for N/"
   <property name="Log Matching (paper, Figure 3)" value="held; evaluated N times"/>
   $ raftsim merge -v r.json | cmp - out
   [1]
 
 ## A property that was violated, waived or hidden is never said to have held (all)
 
-  $ raftsim test --node ./logged-twice.so --runs 1 --no-shrink -qv | pick -o '^(Exactly Once|Log Matching).*\) (held|violated)'
-  Log Matching (paper, Figure 3) held
-  Exactly Once (dissertation, 6.3) violated
+  $ raftsim test --node ./logged-twice.so --runs 1 --no-shrink -qv | pick -o '^(Exactly Once|Log Matching) (held|violated)'
+  Log Matching held
+  Exactly Once violated
   [1]
   $ raftsim test --node ./tick.so --runs 45 | unwrap | pick -o 'Log Matching|Leader Completeness'
   Log Matching
   Leader Completeness
-  $ raftsim test --node ./logged-twice.so --runs 1 --allow exactly_once -qv | pick -o '^Exactly Once.*\) (held|violated)'
-  Exactly Once (dissertation, 6.3) violated
+  $ raftsim test --node ./logged-twice.so --runs 1 --allow exactly_once -qv | pick -o '^Exactly Once (held|violated)'
+  Exactly Once violated
   [1]
   $ raftsim test --node ../build/tests/variants/vote-not-saved-and-mute.so --runs 1 --no-shrink -qv | grep -c '^Election Safety'
   0
@@ -53,8 +53,8 @@ What a verdict of `raftsim test` rests on, and when it is printed.
   $ [ -z "$(left_out view)" ] || exit 80
   $ raftsim test --node ./tick.so --runs 1 --html report >/dev/null
   [1]
-  $ sed 's/<[^>]*>/ /g; s/[0-9,]* times/N times/' report/index.html | pick '^(Election Safety|churn|[0-9]+ rules of Raft)'
-  Election Safety (paper, Figure 3) held evaluated N times
+  $ sed 's/<[^>]*>/ /g; s/[0-9,]* leaders/N leaders/' report/index.html | pick '^(Election Safety|churn|[0-9]+ rules of Raft)'
+  Election Safety (paper, Figure 3) held N leaders
   churn passed 1 run Each leader is deposed after a few commands, so logs diverge and replies come late.
   * rules of Raft could not be checked (glob)
 

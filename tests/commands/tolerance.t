@@ -248,7 +248,7 @@ The restart of all nodes finds the learner's disk corrupted. Before, each burst 
 
   $ waits() {
   >   scenario '"duration": "3s", "workload": {"clients": 0}, "nemeses": [{'"$1"', "isolate": "a follower", "for": "100ms"}]' >waits.json
-  >   raftsim run --details waits.json | awk '/holds +Progress/ { print ($NF >= 10 ? "many waits" : "few waits") }'
+  >   raftsim run --details waits.json | awk '/holds +Progress/ { print ($3 >= 10 ? "many waits" : "few waits") }'
   > }
   $ waits '"every": "200ms"'; waits '"when": {"progress": "any"}'
   few waits
@@ -280,8 +280,8 @@ Node 1 makes node 4 a voter while it is cut off. The next leader gives node 4 a 
   >   "workload": {"clients": 0}, "expect": {"despite_faults": true}, "faults": [
   >   {"at": "190ms", "cut": {"from": 1, "to": [2, 3, 4]}, "for": "254ms"}, {"at": "310ms", "add": 4, "optional": true},
   >   {"at": "440ms", "isolate": 3, "for": "194ms"}, {"at": "624ms", "cut": {"from": 2, "to": 1}}, {"at": "644ms", "crash": 2}]' >lost.json
-  $ raftsim run lost.json | pick -o 'no fault stayed|^AS EXPECTED'
-  no fault stayed
+  $ raftsim run lost.json | pick -o 'despite_faults: not checked|^AS EXPECTED'
+  despite_faults: not checked
   AS EXPECTED
 
 ## A new voter that only lacks that change has to vote (all)

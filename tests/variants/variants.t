@@ -45,6 +45,6 @@ That disks hold one vote a term does not mean that a server gives only one.
 
   $ raftsim run --details ../scenarios/power-loss.json --node ../build/tests/variants/vote-not-saved-and-mute.so |
   > pick 'One Vote per Term|Monotonic Term'
-  ? One Vote per Term (paper, 5.2) not evaluated: its messages cannot be read
-  ? Monotonic Term (paper, 5.1) not evaluated: it does not show its term, and its messages cannot be read
+  ? One Vote per Term not evaluated: its messages cannot be read
+  ? Monotonic Term not evaluated: it does not show its term, and its messages cannot be read
   [1]

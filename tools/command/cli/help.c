@@ -6,9 +6,11 @@
 
 const struct help_line help_run_exit[] = {
     {"0", "Every run met the scenario's expectations. That includes an "
-          "expected violation, and a run that is NOT TESTED."},
+          "expected violation, and a run that is NOT TESTED beside one that is "
+          "tested."},
     {"1",
-     "A property was violated, an expectation was not met, or a run was "
+     "A property was violated, an expectation was not met, no scenario could "
+     "be tested, or a run was "
      "stopped by --max-steps or --max-virtual-time; with --strict, also: a "
      "part of a scenario tested nothing."},
     {"2", "Wrong usage, a file that cannot be read or written, or an invalid "

@@ -68,6 +68,7 @@ bool complain(const char *format, ...)
     va_start(list, format);
     sim_text_add_list(&text, format, list);
     va_end(list);
+    terminal_make_plain(text.bytes, TERMINAL_LINES);
     fprintf(stderr, "raftsim: %s\n", text.bytes);
     free(text.bytes);
     return false;

@@ -25,7 +25,8 @@ unsigned terminal_width(FILE *stream);
 /* Prints `text` in a style if `stream` is a terminal that wants colour. */
 void terminal_print(FILE *stream, enum terminal_style style, const char *text);
 
-/* Prints "raftsim: ", the text and a newline to stderr. Returns false. */
+/* Prints "raftsim: ", the text and a newline to stderr, as
+ * terminal_make_plain() leaves them. Returns false. */
 bool complain(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
 enum terminal_lines { TERMINAL_ONE_LINE, TERMINAL_LINES };

@@ -9,9 +9,11 @@
 
 #include "sim/world/monitor.h"
 
-/* The report has to list each block. No node is running, so a pointer on the
- * stack or in a register is stale. */
-#define LSAN_OPTIONS "report_objects=1:use_stacks=0:use_registers=0"
+/* No node is running, so a pointer on the stack or in a register is stale. */
+#define LSAN_OPTIONS "use_stacks=0:use_registers=0"
+
+/* The report has to list each block of each leak. */
+#define LSAN_REPORT_OPTIONS "report_objects=1:max_leaks=0"
 
 /* ASan keeps so many frames by default. */
 #define LSAN_MAX_FRAMES 30u

@@ -288,6 +288,25 @@ static void prepend(const char *variable, const char *value)
     free(both);
 }
 
+static bool has_option(const char *variable, const char *option)
+{
+    const char *options = getenv(variable);
+    return options != NULL && strstr(options, option) != NULL;
+}
+
+/* The runtime takes the last value of an option. The user's must not change the
+ * report, which raftsim reads, and a suppression needs the names of functions.
+ */
+static void complete_leak_options(void)
+{
+    bool suppresses = has_option("LSAN_OPTIONS", "suppressions=");
+    char *all =
+        sim_format("%s:" LSAN_REPORT_OPTIONS "%s", getenv("LSAN_OPTIONS"),
+                   suppresses ? ":symbolize=1" : "");
+    setenv("LSAN_OPTIONS", all, 1);
+    free(all);
+}
+
 /* Returns only if that fails, after printing why. */
 static void start_anew(const char *path, const struct sanitizer *sanitizer,
                        const char *needs)
@@ -322,6 +341,7 @@ static void start_anew(const char *path, const struct sanitizer *sanitizer,
     prepend("LD_PRELOAD", runtime);
     prepend("ASAN_OPTIONS", ASAN_OPTIONS);
     prepend("LSAN_OPTIONS", LSAN_OPTIONS);
+    complete_leak_options();
     prepend("UBSAN_OPTIONS", OPTIONS);
     setenv(PRELOADED, sanitizer->name, 1);
     free(runtime);

@@ -77,6 +77,7 @@ void outcome_clear(struct outcome *outcome)
     free(outcome->cost);
     outcome->cost = NULL;
     strvec_free(&outcome->guesses);
+    strvec_free(&outcome->sources);
 }
 
 /* --- a line --------------------------------------------------------------- */
@@ -96,6 +97,7 @@ static const struct field outcome_fields[] = {
     {"lacks", FIELD_FEATURES, AT(lacks)},
     {"is_without", FIELD_FEATURES, AT(lacks_optional)},
     {"guesses", FIELD_STRINGS, AT(guesses)},
+    {"sources", FIELD_STRINGS, AT(sources)},
     {0},
 };
 

@@ -62,6 +62,7 @@ struct outcome {
     struct lines lines;          /* Line coverage of the node's source. */
     struct program_cost *cost;   /* Where its time went. Owned; may be NULL. */
     struct strvec guesses;       /* What raftsim assumed about the node. */
+    struct strvec sources;       /* With --sources, the files that it loaded. */
 };
 
 /* A line of a worker is of one of these kinds. */

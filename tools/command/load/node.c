@@ -114,24 +114,47 @@ static enum exit_code advise_on_file(const char *word)
     return EXIT_BAD_INPUT;
 }
 
+static struct kept_table {
+    const struct sim_node_type *original;
+    struct sim_node_type copy;
+    const char *(*reason)(const struct sim_node *node); /* The adapter's own. */
+    struct kept_table *next;
+} * kept_tables;
+
+/* An adapter's reason goes into reports, and has to stay text there. */
+static const char *plain_reason(const struct sim_node *node)
+{
+    static char *plain; /* It is valid until the next call. */
+    const struct kept_table *kept = kept_tables;
+    while (kept->next != NULL && kept->original != node->type &&
+           &kept->copy != node->type) {
+        kept = kept->next;
+    }
+
+    const char *reason = kept->reason != NULL ? kept->reason(node) : NULL;
+    free(plain);
+    plain = reason != NULL ? sim_strdup(reason) : NULL;
+    if (plain != NULL) {
+        terminal_make_plain(plain, TERMINAL_ONE_LINE);
+    }
+    return plain;
+}
+
 /* Returns a copy with all fields, which the table of an old adapter lacks. Like
  * the adapter, the copy stays until the process ends. */
 static const struct sim_node_type *keep_table(const struct sim_node_type *table)
 {
-    static struct kept_table {
-        const struct sim_node_type *original;
-        struct sim_node_type copy;
-        struct kept_table *next;
-    } * all;
-
-    struct kept_table *kept = all;
+    struct kept_table *kept = kept_tables;
     while (kept != NULL && kept->original != table) {
         kept = kept->next;
     }
     if (kept == NULL) {
         kept = sim_calloc(1, sizeof *kept);
-        *kept = (struct kept_table){table, sim_node_type_extend(table), all};
-        all = kept;
+        *kept = (struct kept_table){table, sim_node_type_extend(table),
+                                    .next = kept_tables};
+        kept->reason = kept->copy.reason;
+        kept->copy.reason = kept->reason != NULL ? plain_reason : NULL;
+        kept_tables = kept;
     }
     return &kept->copy;
 }

@@ -25,6 +25,7 @@ command_sources += files(
   'reply.c',
   'roles.c',
   'service.c',
+  'sources.c',
   'start.c',
   'suspicion.c',
   'view.c',

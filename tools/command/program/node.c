@@ -10,6 +10,7 @@
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/program/cost.h"
 #include "tools/command/program/internal.h"
+#include "tools/command/program/sources.h"
 
 #define MAX_SPEED (UINT64_C(1) << 30) /* Limit of clock_speed(). */
 
@@ -148,6 +149,7 @@ static void destroy_node(struct sim_node *base)
 {
     struct program_node *node = (struct program_node *)base;
     program__end_debug(node);
+    sources_note_process(node->child.process.pid);
     if (node->program->declared.stays_alive &&
         (!node->has_failed || node->process_survives)) {
         program_child_keep_idle(&node->child);

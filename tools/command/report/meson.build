@@ -15,6 +15,7 @@ command_sources += files(
   'report.c',
   'report_difference.c',
   'report_drawn.c',
+  'report_expectations.c',
   'report_json.c',
   'report_metrics.c',
   'report_properties.c',

@@ -2,11 +2,29 @@
 
 #include <string.h>
 
+#include "sim/check/checks.h"
+#include "tools/command/report/report.h"
+
+struct sim_phrase property_compared(uint32_t property, uint64_t count)
+{
+    return sim_phrase("%s %s", report_with_commas(count).text,
+                      sim_property_unit((enum sim_property)property, count));
+}
+
+struct sim_phrase property_counts_describe(const struct property_counts *counts,
+                                           uint32_t property)
+{
+    return counts->compared[property] > 0
+               ? property_compared(property, counts->compared[property])
+               : sim_count(counts->evaluated[property], "evaluation");
+}
+
 void property_counts_add(struct property_counts *sum,
                          const struct property_counts *more)
 {
     for (uint32_t i = 0; i < sim_property_count(); i++) {
         sum->evaluated[i] += more->evaluated[i];
+        sum->compared[i] += more->compared[i];
     }
     sum->listed |= more->listed;
     sum->partly |= more->partly;
@@ -24,6 +42,7 @@ void property_counts_put(struct sim_json_writer *json,
         sim_json_put_text(json, "name",
                           sim_property_name((enum sim_property)i));
         sim_json_put_number(json, "evaluated", counts->evaluated[i]);
+        sim_json_put_number(json, "compared", counts->compared[i]);
         json_put_if_true(json, "partly",
                          (counts->partly & property_bit(i)) != 0);
         sim_json_close_object(json);
@@ -43,6 +62,7 @@ struct property_counts property_counts_read(const cJSON *object)
         }
         if (i < sim_property_count()) {
             json_number(json_member(item, "evaluated"), &counts.evaluated[i]);
+            json_number(json_member(item, "compared"), &counts.compared[i]);
             counts.listed |= property_bit(i);
             if (cJSON_IsTrue(json_member(item, "partly"))) {
                 counts.partly |= property_bit(i);

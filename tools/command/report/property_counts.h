@@ -1,7 +1,7 @@
 /* How often each checked property of Raft was evaluated, in one run or several.
  * A run's line of JSON and a test's report have these counts in this form:
  *
- *   "properties": [{"name": "exactly_once", "evaluated": 12, "partly": true}]
+ *   "properties": [{"name": "election_safety", "evaluated": 90, "compared": 2}]
  */
 #ifndef TOOLS_PROPERTY_COUNTS_H
 #define TOOLS_PROPERTY_COUNTS_H
@@ -9,12 +9,17 @@
 #include <stdint.h>
 
 #include "sim/base/json_write.h"
+#include "sim/base/text.h"
 #include "sim/check/checker.h"
 #include "tools/command/cli/json_tree.h"
+
+/* The column of a table that holds sim_property_heading(). */
+#define PROPERTY_HEADING_WIDTH 31
 
 /* Both masks have a bit for each enum sim_property. */
 struct property_counts {
     uint64_t evaluated[SIM_MAX_PROPERTIES]; /* How often, by property. */
+    uint64_t compared[SIM_MAX_PROPERTIES];  /* See sim_checker_compared(). */
     uint32_t listed; /* Mask of the properties in the runs' reports. */
     uint32_t partly; /* Mask of those that only partly test the node's code. */
 };
@@ -24,6 +29,13 @@ static inline uint32_t property_bit(uint32_t property)
 {
     return UINT32_C(1) << property;
 }
+
+/* Returns a count with what it is of, such as "1,200 entries". */
+struct sim_phrase property_compared(uint32_t property, uint64_t count);
+
+/* Does that for `counts`. A report of release 1.2.0 has only evaluations. */
+struct sim_phrase property_counts_describe(const struct property_counts *counts,
+                                           uint32_t property);
 
 void property_counts_add(struct property_counts *sum,
                          const struct property_counts *more);

@@ -7,6 +7,7 @@
 #include "sim/base/bisect.h"
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/runner/other_rafts.h"
 
 bool remark_kind_of(const char *name, enum sim_remark_kind *kind)
@@ -18,6 +19,13 @@ bool remark_kind_of(const char *name, enum sim_remark_kind *kind)
         }
     }
     return false;
+}
+
+const char *remark_counts_prefix(enum sim_remark_kind kind)
+{
+    return kind == SIM_REMARK_DROPPED || kind == SIM_REMARK_NOT_CHECKED
+               ? "not checked, because "
+               : "";
 }
 
 /* --- counting ------------------------------------------------------------- */
@@ -183,7 +191,7 @@ static bool is_idle_nemesis(const struct verdict *verdict)
 }
 
 static void print_pointers(const struct remark_counts *counts, uint64_t runs,
-                           bool with_nemeses, FILE *out)
+                           bool with_nemeses, bool with_dropped, FILE *out)
 {
     struct verdict verdict;
     for (size_t at = 0; next_pointer(counts, runs, &at, &verdict);) {
@@ -191,9 +199,12 @@ static void print_pointers(const struct remark_counts *counts, uint64_t runs,
         if (!verdict.fails || (!with_nemeses && is_idle_nemesis(&verdict))) {
             continue;
         }
+        if (item->kind == SIM_REMARK_DROPPED && !with_dropped) {
+            continue;
+        }
         if (verdict.seeds >= runs) {
-            fprintf(out, "    %s (every seed): %s\n", item->pointer,
-                    item->text);
+            fprintf(out, "    %s (every seed): %s%s\n", item->pointer,
+                    remark_counts_prefix(item->kind), item->text);
         } else {
             fprintf(out,
                     "    %s (%" PRIu64 " of %" PRIu64
@@ -207,7 +218,7 @@ static void print_pointers(const struct remark_counts *counts, uint64_t runs,
 void remark_counts_print(const struct remark_counts *counts, uint64_t runs,
                          FILE *out)
 {
-    print_pointers(counts, runs, true, out);
+    print_pointers(counts, runs, true, true, out);
 }
 
 void remark_counts_print_briefly(const struct remark_counts *counts,
@@ -218,7 +229,7 @@ void remark_counts_print_briefly(const struct remark_counts *counts,
     for (size_t at = 0; next_pointer(counts, runs, &at, &verdict);) {
         idle += is_idle_nemesis(&verdict) ? 1 : 0;
     }
-    print_pointers(counts, runs, idle <= MAX_IDLE_NEMESES, out);
+    print_pointers(counts, runs, idle <= MAX_IDLE_NEMESES, false, out);
     if (idle > MAX_IDLE_NEMESES) {
         fprintf(out,
                 "    %" PRIu64 " nemeses never struck; --strict lists them\n",
@@ -246,6 +257,25 @@ const char *remark_counts_unmet_need(const struct remark_counts *counts)
     return NULL;
 }
 
+/* A single run says what each value has become. */
+static void print_adapted(const struct remark_counts *counts, const char *path,
+                          FILE *out)
+{
+    struct strvec pointers = {0};
+    for (size_t i = 0; i < counts->count; i++) {
+        if (counts->items[i].kind == SIM_REMARK_ADAPTED) {
+            strvec_add(&pointers, "%s", counts->items[i].pointer);
+        }
+    }
+    if (pointers.count > 0) {
+        struct sim_text text = {0};
+        strvec_enumerate(&text, &pointers);
+        fprintf(out, "%s: changed for this Raft: %s\n", path, text.bytes);
+        free(text.bytes);
+    }
+    strvec_free(&pointers);
+}
+
 void remark_counts_print_caveats(const struct remark_counts *counts,
                                  const char *path, FILE *out)
 {
@@ -260,6 +290,12 @@ void remark_counts_print_caveats(const struct remark_counts *counts,
         } else if (item->kind == SIM_REMARK_UNCONFIRMED) {
             fprintf(out, "%s, in %s: %s\n", path,
                     sim_count(item->seeds, "run").text, item->text);
+        } else if (item->kind == SIM_REMARK_DROPPED ||
+                   item->kind == SIM_REMARK_NOT_CHECKED) {
+            fprintf(out, "%s: %s was not checked in %s, because %s\n", path,
+                    item->pointer, sim_count(item->seeds, "run").text,
+                    item->text);
         }
     }
+    print_adapted(counts, path, out);
 }

@@ -28,6 +28,9 @@ struct remark_counts {
 /* Finds the kind of this name. Returns false if there is none. */
 bool remark_kind_of(const char *name, enum sim_remark_kind *kind);
 
+/* Returns the words that precede the text of such a remark, which may be "". */
+const char *remark_counts_prefix(enum sim_remark_kind kind);
+
 /* Counts a remark for `seeds` more seeds, of which `first` is the least. */
 void remark_counts_add(struct remark_counts *counts, enum sim_remark_kind kind,
                        const char *pointer, const char *text, uint64_t seeds,
@@ -51,8 +54,9 @@ uint64_t remark_counts_failed(const struct remark_counts *counts,
 void remark_counts_print(const struct remark_counts *counts, uint64_t runs,
                          FILE *out);
 
-/* Does the same, but gives the nemeses (sources of random faults) that never
- * struck one line in all, if there are more than three. */
+/* Does the same, but leaves dropped expectations to the caveats, and gives the
+ * nemeses (sources of random faults) that never struck one line in all, if
+ * there are more than three. */
 void remark_counts_print_briefly(const struct remark_counts *counts,
                                  uint64_t runs, FILE *out);
 
@@ -65,7 +69,8 @@ uint64_t remark_counts_allowed(const struct remark_counts *counts);
 const char *remark_counts_unmet_need(const struct remark_counts *counts);
 
 /* Prints a line for each check that was waived in the scenario at `path`, and
- * one if that is a shrunk scenario whose passes are unconfirmed. */
+ * for each expectation that was not checked. It also says what was changed for
+ * the Raft, and if the passes of a shrunk scenario are unconfirmed. */
 void remark_counts_print_caveats(const struct remark_counts *counts,
                                  const char *path, FILE *out);
 

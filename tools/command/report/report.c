@@ -283,7 +283,8 @@ void report_print_remarks(const struct sim_remarks *remarks, FILE *out)
     for (size_t i = 0; i < remarks->count; i++) {
         const struct sim_remark *remark = &remarks->items[i];
         if (remark->kind != SIM_REMARK_LEFT_OUT) {
-            fprintf(out, "    %s: %s\n", remark->pointer, remark->text);
+            fprintf(out, "    %s: %s%s\n", remark->pointer,
+                    remark_counts_prefix(remark->kind), remark->text);
         }
     }
     print_left_out(out, remarks);
@@ -414,6 +415,9 @@ void report_print_verdict(const struct report *report, FILE *out)
         if (result->violated) {
             fprintf(out, ": %s was violated",
                     sim_property_name(result->violation.property));
+        } else if (report_n_unchecked(report) > 0) {
+            fprintf(out, "; %s not checked",
+                    sim_count(report_n_unchecked(report), "expectation").text);
         }
         break;
     case SIM_VERDICT_UNEXPECTED:
@@ -526,6 +530,14 @@ static void print_guesses(FILE *out, const struct report *report)
     }
 }
 
+/* Returns whether the run has a failure to show. An undecided one does not. */
+static bool has_failed(const struct report *report)
+{
+    enum sim_verdict verdict = report->outcome->result.verdict;
+    return report->differs || verdict == SIM_VERDICT_UNEXPECTED ||
+           verdict == SIM_VERDICT_CONTRACT || report_fails_strict(report);
+}
+
 /* Prints what happened in the run, between the title and the verdict. */
 static void print_summary(FILE *out, const struct report *report)
 {
@@ -539,6 +551,11 @@ static void print_summary(FILE *out, const struct report *report)
         fputc('\n', out);
         report_print_metrics(report, out);
         report_print_properties(report, out);
+        if (!has_failed(report) && report->expectations != NULL &&
+            report->expectations->count > 0) {
+            fputc('\n', out);
+            report_print_expectations(report, terminal_width(out), out);
+        }
     }
     report_print_coverage(report, out);
     print_last_steps(out, report);
@@ -557,14 +574,6 @@ static void print_summary(FILE *out, const struct report *report)
 
 /* A failure gets this many rows even if long commands fill the screen. */
 #define MIN_FAILURE_ROWS 10u
-
-/* Returns whether the run has a failure to show. An undecided one does not. */
-static bool has_failed(const struct report *report)
-{
-    enum sim_verdict verdict = report->outcome->result.verdict;
-    return report->differs || verdict == SIM_VERDICT_UNEXPECTED ||
-           verdict == SIM_VERDICT_CONTRACT || report_fails_strict(report);
-}
 
 /* Returns the lines below the headline, to be freed. The most important come
  * first, because the end may be cut off. */

@@ -44,6 +44,8 @@ struct report {
     const struct replay *replay; /* NULL unless a failure was replayed. */
     /* What the run did not test, or NULL if that is unknown. */
     const struct sim_remarks *remarks;
+    const struct sim_expectations *expectations; /* Or NULL. */
+    const struct strvec *sources; /* Files that the nodes loaded, or NULL. */
     const struct sim_samples *samples; /* Measured latencies, or NULL. */
     const struct lines *line_coverage; /* Source lines that ran, or NULL. */
     const struct program_cost *cost;   /* Where its time went, or NULL. */
@@ -55,6 +57,7 @@ struct report {
     bool strict;              /* --strict: remarks make the run fail. */
     bool is_quiet;   /* Only the failure and the verdict are printed. */
     bool is_allowed; /* The run failed, and --allow waives that. */
+    bool is_single;  /* The command makes no other run. */
     bool is_short;   /* The report fits on a screen. */
 };
 
@@ -127,6 +130,27 @@ bool report_can_be_explained(const struct report *report);
 
 /* Prints the remarks on what tested nothing, if any, under a title. */
 void report_print_remarks(const struct sim_remarks *remarks, FILE *out);
+
+/* --- the expectations (report_expectations.c) ----------------------------- */
+
+/* Returns how many the run has not checked. */
+size_t report_n_unchecked(const struct report *report);
+
+/* Returns whether the one at this JSON pointer is among those. */
+bool report_lists_as_unchecked(const struct report *report,
+                               const char *pointer);
+
+/* These print one with its result, and all of them under a heading. */
+void report_print_expectation(const struct sim_expectation *item,
+                              unsigned width, FILE *out);
+void report_print_expectations(const struct report *report, unsigned width,
+                               FILE *out);
+
+/* Writes the member "expectations". */
+void report_put_expectations(struct sim_json_writer *json,
+                             const struct sim_expectations *list);
+
+/* --- other parts ---------------------------------------------------------- */
 
 /* The metrics begin in this column, after two spaces and their labels. */
 #define REPORT_INDENT 17

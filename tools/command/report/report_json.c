@@ -167,6 +167,7 @@ static void put_property_counts(struct sim_json_writer *json,
     for (uint32_t i = 0; i < sim_property_count(); i++) {
         enum sim_property property = (enum sim_property)i;
         counts.evaluated[i] = sim_result_evaluated(result, property);
+        counts.compared[i] = result->compared[i];
         if (report_has_property(report, property)) {
             counts.listed |= property_bit(i);
         }
@@ -350,6 +351,9 @@ static void put_ending(struct sim_json_writer *json,
     }
     result_json_put_violation(json, "violation", result);
     result_json_put_unmet(json, "unmet", report->outcome);
+    if (report->expectations != NULL) {
+        report_put_expectations(json, report->expectations);
+    }
     if (report->remarks != NULL) {
         result_json_put_remarks(json, "remarks", report->remarks);
     }
@@ -429,7 +433,10 @@ void report_print_json(const struct report *report, FILE *out)
         verdict = "not_repeatable";
     }
     sim_json_put_text(json, "verdict", verdict);
-    sim_json_put_number(json, "exit_code", (uint64_t)report_exit_code(report));
+    bool is_undecided = report->is_single && report_is_not_tested(report);
+    sim_json_put_number(json, "exit_code",
+                        is_undecided ? EXIT_UNEXPECTED
+                                     : report_exit_code(report));
     sim_json_put_hash(json, "hash", result->hash);
     sim_json_put_number(json, "nodes", report->scenario->nodes);
     report_put_implementation(json, report->options);
@@ -458,6 +465,9 @@ void report_print_json(const struct report *report, FILE *out)
     }
     if (report->line_coverage != NULL) {
         lines_put(json, report->line_coverage);
+    }
+    if (report->sources != NULL) {
+        json_put_strings(json, "sources", report->sources);
     }
     if (report->cost != NULL) {
         program_cost_put(json, report->cost);

@@ -4,9 +4,11 @@
 #include <string.h>
 
 #include "sim/check/checker.h"
+#include "sim/check/checks.h"
 #include "sim/check/survivable.h"
 #include "sim/node/traits.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/report/property_counts.h"
 #include "tools/command/report/report_screen.h"
 #include "tools/command/report/scope.h"
 
@@ -37,14 +39,16 @@ static void print_property(FILE *out, const struct report *report,
     } else {
         terminal_print(out, TERMINAL_GOOD, "holds   ");
     }
-    fprintf(out, "  %-50s", sim_property_title(property));
+    fprintf(out, "  %-*s", PROPERTY_HEADING_WIDTH,
+            sim_property_heading(property));
     if (hidden != NULL && !violated) {
-        terminal_print(out, TERMINAL_CAUTION, "   not evaluated: ");
+        terminal_print(out, TERMINAL_CAUTION, "not evaluated: ");
         fputs(hidden, out);
     } else if (evaluated == 0) {
-        terminal_print(out, TERMINAL_CAUTION, " never evaluated");
+        terminal_print(out, TERMINAL_CAUTION, "never evaluated");
     } else {
-        fprintf(out, "%16s", report_with_commas(evaluated).text);
+        fputs(property_compared(property, result->compared[property]).text,
+              out);
         if (limit != NULL && !violated) {
             fprintf(out, "\n%16s%s", "", limit);
         }
@@ -98,7 +102,8 @@ void report_print_scope(const struct report *report, FILE *out)
 
 static void print_table(FILE *out, const struct report *report)
 {
-    fprintf(out, "\n  %-62s%16s\n", "property", "times evaluated");
+    fprintf(out, "\n  %-*s%s\n", PROPERTY_HEADING_WIDTH + 12, "property",
+            "compared");
     for (unsigned i = 0; i < sim_property_count(); i++) {
         if (report_has_property(report, (enum sim_property)i)) {
             print_property(out, report, (enum sim_property)i);
@@ -178,7 +183,6 @@ static void print_main_property(FILE *out, const struct report *report,
     const struct sim_result *result = &report->outcome->result;
     const struct sim_node_type *type = report->options->simulation.node_type;
     const char *hidden = sim_property_hidden(property, type);
-    uint64_t checks = sim_result_evaluated(result, property);
     enum standing standing = standing_of(report, property);
     struct sim_text text = {0};
     sim_text_put(&text, standings[standing].words);
@@ -187,8 +191,9 @@ static void print_main_property(FILE *out, const struct report *report,
                      hidden != NULL ? hidden
                                     : main_properties[property].why_unchecked);
     } else if (standing != VIOLATED) {
-        sim_text_add(&text, ", checked %s time%s",
-                     report_with_commas(checks).text, checks == 1 ? "" : "s");
+        sim_text_add(
+            &text, " for %s",
+            property_compared(property, result->compared[property]).text);
     }
     if (standing == HELD_IN_PART) {
         sim_text_add(&text, " (%s)", scope_limit(property, type, result));

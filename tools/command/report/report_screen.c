@@ -1,6 +1,8 @@
 /* Prints a run that has not failed on one screen: its timeline, the properties,
- * its warnings and the verdict. The warnings get their rows first, then the
- * timeline, and the scenario's description gets what is left. */
+ * its expectations, its warnings and the verdict. What the user wrote comes
+ * first, even if it takes more than a screen: the expectations, the scripted
+ * steps and the warnings about those. The other warnings get their rows next,
+ * then the other events, and the scenario's description gets what is left. */
 #include "tools/command/report/report_screen.h"
 
 #include <inttypes.h>
@@ -28,8 +30,11 @@
 /* A shortened name keeps at least this many bytes. */
 #define MIN_NAME_SIZE 16u
 
-/* The warnings get this many rows even if long commands fill the screen. */
-#define MIN_WARNING_ROWS 3u
+/* The heading of the warnings, and the line that counts those left out. */
+#define WARNING_FRAME_ROWS 2u
+
+/* The warnings about the scenario itself are not cut below this many rows. */
+#define MAX_OWN_WARNING_ROWS 6u
 
 typedef void printer(const struct report *report, FILE *out);
 
@@ -134,6 +139,7 @@ static void print_checks(const struct report *report, FILE *out)
     fputs("  The same seed gives this run and this hash. --details "
           "prints more.\n",
           out);
+    report_print_expectations(report, COLUMNS, out);
 }
 
 /* --- warnings ------------------------------------------------------------- */
@@ -156,13 +162,14 @@ static void print_guesses(const struct strvec *guesses, FILE *out)
     strvec_free(&sorted);
 }
 
-static void print_remarks(const struct sim_remarks *remarks,
+static void print_remarks(const struct report *report,
                           enum sim_remark_weight weight, FILE *out)
 {
-    for (size_t i = 0; i < remarks->count; i++) {
-        const struct sim_remark *remark = &remarks->items[i];
+    for (size_t i = 0; i < report->remarks->count; i++) {
+        const struct sim_remark *remark = &report->remarks->items[i];
         if (sim_remark_weight(remark->kind) == weight &&
-            remark->kind != SIM_REMARK_LEFT_OUT) {
+            remark->kind != SIM_REMARK_LEFT_OUT &&
+            !report_lists_as_unchecked(report, remark->pointer)) {
             print_note(remark->pointer, remark->text, out);
         }
     }
@@ -180,8 +187,8 @@ static void print_left_out(const struct report *report, FILE *out)
     }
 }
 
-/* The most important come first, because the end may be cut off. */
-static void print_warnings(const struct report *report, FILE *out)
+/* Prints the warnings about what the scenario has asked for. */
+static void print_own_warnings(const struct report *report, FILE *out)
 {
     const struct sim_node_type *type = report->options->simulation.node_type;
     const struct sim_result *result = &report->outcome->result;
@@ -197,16 +204,19 @@ static void print_warnings(const struct report *report, FILE *out)
               "progress.\n",
               out);
     }
-    print_remarks(report->remarks, SIM_REMARK_FAILS, out);
-    print_remarks(report->remarks, SIM_REMARK_MAY_FAIL, out);
+    print_remarks(report, SIM_REMARK_FAILS, out);
+    print_remarks(report, SIM_REMARK_MAY_FAIL, out);
     for (uint32_t i = 0; i < result->n_unmet; i++) {
         print_note(result->unmet[i].pointer, result->unmet[i].text, out);
     }
-    if (result->violated) {
-        print_note("The expected violation", sim_result_headline(result), out);
-    }
-    print_guesses(program_guesses(type), out);
-    print_remarks(report->remarks, SIM_REMARK_NEVER_FAILS, out);
+    print_remarks(report, SIM_REMARK_NEVER_FAILS, out);
+}
+
+/* The most important come first, because the end may be cut off. */
+static void print_warnings(const struct report *report, FILE *out)
+{
+    print_own_warnings(report, out);
+    print_guesses(program_guesses(report->options->simulation.node_type), out);
     if (report->options->simulation.checks) {
         report_print_scope(report, out);
     }
@@ -236,9 +246,11 @@ static char *fit_warnings(const struct report *report, unsigned max_rows)
         sim_text_put(&text, all);
     } else {
         size_t size = screenful_prefix(all, COLUMNS, max_rows - 2);
-        sim_text_add(&text,
-                     "%.*s  ... and %u more lines, which --details prints\n",
-                     (int)size, all, screenful_rows(all + size, COLUMNS));
+        sim_text_add(&text, "%.*s  ... %s%s, which --details prints\n",
+                     (int)size, all, size > 0 ? "and " : "",
+                     sim_count(screenful_rows(all + size, COLUMNS),
+                               size > 0 ? "more line" : "line")
+                         .text);
     }
     free(all);
     return text.bytes;
@@ -263,19 +275,26 @@ static void print_ending(const struct report *report, FILE *out)
     free(verdict);
 }
 
+static unsigned rows_left(unsigned rows, unsigned taken)
+{
+    return rows > taken ? rows - taken : 0;
+}
+
 void report_print_pass(const struct report *report, FILE *out)
 {
     unsigned taken = rows_of(print_title, report) +
                      rows_of(print_checks, report) +
                      rows_of(print_ending, report);
-    unsigned least = TIMELINE_MIN_ROWS + MIN_WARNING_ROWS;
-    unsigned rows =
-        taken + least < SCREENFUL_ROWS ? SCREENFUL_ROWS - taken : least;
     end_timeline(report);
-    unsigned reserved =
-        (unsigned)sim_min(timeline_rows(report->timeline), TIMELINE_MIN_ROWS);
-    char *warnings = fit_warnings(report, rows - reserved);
-    rows -= screenful_rows(warnings, COLUMNS);
+    unsigned reserved = timeline_least_rows(report->timeline);
+    unsigned own_warnings = (unsigned)sim_min(
+        rows_of(print_own_warnings, report), MAX_OWN_WARNING_ROWS);
+    unsigned free_rows = rows_left(SCREENFUL_ROWS, taken);
+    char *warnings = fit_warnings(
+        report, (unsigned)sim_max(own_warnings + WARNING_FRAME_ROWS,
+                                  rows_left(free_rows, reserved)));
+    unsigned rows = (unsigned)sim_max(
+        reserved, rows_left(free_rows, screenful_rows(warnings, COLUMNS)));
 
     print_title(report, out);
     if (timeline_rows(report->timeline) + rows_of(print_description, report) <=

@@ -18,7 +18,8 @@
 
 #define COLUMNS 80u
 
-/* This many lines are kept of the beginning, and as many of the end. */
+/* This many lines are kept of the beginning, and as many of the end. The lines
+ * of the script and the others are counted apart. */
 #define KEPT_LINES SCREENFUL_ROWS
 
 /* Equal events of one instant share a line, if it is among the last so many. A
@@ -32,7 +33,9 @@
 
 struct line {
     uint64_t time_us;
-    uint64_t n_leaders;   /* New leaders up to and including this line. */
+    uint64_t number;      /* Its position among all lines of the run. */
+    bool is_scripted;     /* It is a step of the script, or its result. */
+    bool is_of_leader;    /* It names a new leader. */
     const char *pattern;  /* Its row of `patterns`, or NULL. */
     struct sim_set nodes; /* The nodes of `pattern`. */
     char text[COLUMNS];   /* The words, if it has no pattern. */
@@ -44,7 +47,8 @@ struct timeline {
     uint64_t n_lines, n_leaders;
     uint32_t scripted[MAX_SCRIPTED]; /* The clients with such a request. */
     size_t n_scripted;
-    struct line lines[2 * KEPT_LINES]; /* The second half is a ring. */
+    struct line lines[4 * KEPT_LINES]; /* In their order. */
+    size_t n_kept;
 };
 
 /* The words for events that have only a node. Others here are left out. */
@@ -65,54 +69,90 @@ static const char *const patterns[] = {
     [SIM_WORLD_START_REFUSED] = "@ refuse[s|] to start from a corrupted disk",
 };
 
-static size_t slot_of(uint64_t number)
+static size_t count_kept(const struct timeline *timeline, bool is_scripted)
 {
-    return number < KEPT_LINES ? number : KEPT_LINES + number % KEPT_LINES;
+    size_t count = 0;
+    for (size_t i = 0; i < timeline->n_kept; i++) {
+        count += timeline->lines[i].is_scripted == is_scripted;
+    }
+    return count;
 }
 
-static struct line *add_line(struct timeline *timeline, uint64_t time_us)
+/* Forgets the line of this kind that follows the first KEPT_LINES. */
+static void drop_middle_line(struct timeline *timeline, bool is_scripted)
 {
-    struct line *line = &timeline->lines[slot_of(timeline->n_lines++)];
-    *line = (struct line){.time_us = time_us, .n_leaders = timeline->n_leaders};
+    struct line *line = timeline->lines;
+    for (size_t n = 0; line->is_scripted != is_scripted || n++ < KEPT_LINES;) {
+        line++;
+    }
+    timeline->n_kept--;
+    memmove(line, line + 1,
+            (timeline->n_kept - (size_t)(line - timeline->lines)) *
+                sizeof *line);
+}
+
+static struct line *add_line(struct timeline *timeline, uint64_t time_us,
+                             bool is_scripted, const char *text)
+{
+    if (count_kept(timeline, is_scripted) == 2 * (size_t)KEPT_LINES) {
+        drop_middle_line(timeline, is_scripted);
+    }
+    struct line *line = &timeline->lines[timeline->n_kept++];
+    *line =
+        (struct line){time_us, timeline->n_lines++, .is_scripted = is_scripted};
+    struct sim_text copy = sim_text_in(line->text, sizeof line->text);
+    sim_text_put(&copy, text);
     return line;
 }
 
 void timeline_add(struct timeline *timeline, uint64_t time_us, const char *text)
 {
-    struct line *line = add_line(timeline, time_us);
-    struct sim_text copy = sim_text_in(line->text, sizeof line->text);
-    sim_text_put(&copy, text);
+    add_line(timeline, time_us, false, text);
+}
+
+static bool is_of_script(const struct sim_action *origin)
+{
+    return origin != NULL && origin->list != NULL &&
+           strcmp(origin->list, "/faults") == 0;
 }
 
 /* The events of one node always keep their order. */
 static void add_node_event(struct timeline *timeline, uint64_t time_us,
-                           const char *pattern, uint32_t node)
+                           const struct sim_world_event *event)
 {
-    for (uint64_t i = 1; i <= SHARED_LINES && i <= timeline->n_lines; i++) {
-        struct line *line = &timeline->lines[slot_of(timeline->n_lines - i)];
+    const char *pattern = patterns[event->kind];
+    bool is_scripted = is_of_script(event->origin);
+    for (size_t i = 1; i <= SHARED_LINES && i <= timeline->n_kept; i++) {
+        struct line *line = &timeline->lines[timeline->n_kept - i];
         if (line->time_us != time_us || line->pattern == NULL ||
-            sim_set_has(&line->nodes, node)) {
+            sim_set_has(&line->nodes, event->node)) {
             break;
         }
         if (line->pattern == pattern) {
-            sim_set_add(&line->nodes, node);
+            sim_set_add(&line->nodes, event->node);
             return;
         }
     }
 
-    struct line *line = add_line(timeline, time_us);
+    struct line *line = add_line(timeline, time_us, is_scripted, "");
     line->pattern = pattern;
-    sim_set_add(&line->nodes, node);
+    sim_set_add(&line->nodes, event->node);
+}
+
+static void add_leader(struct timeline *timeline, uint64_t time_us,
+                       const char *text)
+{
+    timeline->n_leaders++;
+    add_line(timeline, time_us, false, text)->is_of_leader = true;
 }
 
 static void on_leader(struct sim_listener *self, uint64_t time_us,
                       uint32_t node, uint64_t term)
 {
-    struct timeline *timeline = (struct timeline *)self;
-    struct sim_phrase words = sim_phrase(
-        "node %" PRIu32 " becomes leader of term %" PRIu64, node, term);
-    timeline->n_leaders++;
-    timeline_add(timeline, time_us, words.text);
+    add_leader((struct timeline *)self, time_us,
+               sim_phrase("node %" PRIu32 " becomes leader of term %" PRIu64,
+                          node, term)
+                   .text);
 }
 
 static void on_event(struct sim_listener *self, uint64_t time_us,
@@ -134,14 +174,15 @@ static void on_event(struct sim_listener *self, uint64_t time_us,
         struct sim_world_event claim = *event;
         claim.origin = NULL;
         sim_world_event_describe(&text, &claim);
-        timeline->n_leaders++;
+        add_leader(timeline, time_us, words);
+        return;
     } else if ((size_t)kind < sizeof patterns / sizeof *patterns &&
                patterns[kind] != NULL) {
-        add_node_event(timeline, time_us, patterns[kind], event->node);
+        add_node_event(timeline, time_us, event);
     }
 
     if (text.size > 0) {
-        timeline_add(timeline, time_us, words);
+        add_line(timeline, time_us, is_of_script(event->origin), words);
     }
 }
 
@@ -158,6 +199,20 @@ static struct sim_phrase shown(const uint8_t *bytes, uint32_t size)
     sim_utf8_clean(phrase.text);
     terminal_make_plain(phrase.text, TERMINAL_ONE_LINE);
     return phrase;
+}
+
+/* A value that is not plain text goes by its number, as in the trace. */
+static struct sim_phrase shown_value(const struct sim_clients *clients,
+                                     uint64_t value)
+{
+    uint32_t size = 0;
+    const uint8_t *bytes = sim_clients_value(clients, value, &size);
+    struct sim_phrase text = shown(bytes, size);
+    /* The cut may fall within a character, which has at most four bytes. */
+    size_t whole = size > MAX_SHOWN_BYTES ? MAX_SHOWN_BYTES - 3 : size;
+    return bytes == NULL || memcmp(text.text, bytes, whole) == 0
+               ? text
+               : sim_phrase("v%" PRIu64, value);
 }
 
 /* Describes the operation that the action begins, or else the one that it ends.
@@ -179,12 +234,10 @@ describe_operation(const struct sim_client_action *action)
                           action->node, key.text);
     }
 
-    bytes = sim_clients_value(
-        action->clients,
-        reads ? operation->result.value : operation->request.value, &size);
+    uint64_t value = reads ? operation->result.value : operation->request.value;
     const struct sim_phrase pair = sim_phrase(
         "%s %s %s", key.text, operation->request.appends ? "+=" : "=",
-        shown(bytes, size).text);
+        shown_value(action->clients, value).text);
     if (begins) {
         return sim_phrase("a client asks node %" PRIu32 " to write %s",
                           action->node, pair.text);
@@ -209,8 +262,8 @@ static void on_client(struct sim_listener *self, uint64_t time_us,
         at++;
     }
     if (at == timeline->n_scripted) {
-        if (origin == NULL || sim_action_effect(origin) != SIM_EFFECT_CLIENT ||
-            origin->list == NULL || strcmp(origin->list, "/faults") != 0 ||
+        if (!is_of_script(origin) ||
+            sim_action_effect(origin) != SIM_EFFECT_CLIENT ||
             action->ended != SIM_NO_OPERATION || at == MAX_SCRIPTED) {
             return;
         }
@@ -218,9 +271,9 @@ static void on_client(struct sim_listener *self, uint64_t time_us,
     }
 
     if (action->begun != SIM_NO_OPERATION) {
-        timeline_add(timeline, time_us, describe_operation(action).text);
+        add_line(timeline, time_us, true, describe_operation(action).text);
     } else if (action->ended != SIM_NO_OPERATION) {
-        timeline_add(timeline, time_us, describe_operation(action).text);
+        add_line(timeline, time_us, true, describe_operation(action).text);
         timeline->scripted[at] = timeline->scripted[--timeline->n_scripted];
     }
 }
@@ -260,31 +313,85 @@ static void print_line(const struct line *line, int time_width, FILE *out)
     fprintf(out, "%s\n", row);
 }
 
+unsigned timeline_least_rows(const struct timeline *timeline)
+{
+    /* The first line, the count of those left out, and the last line. */
+    const uint64_t frame = 3;
+    uint64_t scripted = count_kept(timeline, true);
+    uint64_t rows = scripted > 0 ? scripted + frame - 1 : frame;
+    return (unsigned)sim_min(sim_min(rows, timeline->n_lines), SCREENFUL_ROWS);
+}
+
+/* Marks up to `count` lines of one kind, two thirds of them from the beginning
+ * and the rest from the end. Returns how many it has marked. */
+static size_t choose(const struct timeline *timeline, bool is_scripted,
+                     size_t count, bool *is_shown)
+{
+    size_t n_lines = timeline->n_kept - 1; /* The last is always shown. */
+    size_t n_of_kind = count_kept(timeline, is_scripted) -
+                       (timeline->lines[n_lines].is_scripted == is_scripted);
+    count = sim_min(count, n_of_kind);
+    size_t n_last = count / 3;
+    for (size_t i = 0, k = 0; i < n_lines; i++) {
+        if (timeline->lines[i].is_scripted == is_scripted) {
+            is_shown[i] = k < count - n_last || k >= n_of_kind - n_last;
+            k++;
+        }
+    }
+    return count;
+}
+
+static void print_left_out(uint64_t n_lines, uint64_t n_leaders,
+                           bool are_adjacent, int time_width, FILE *out)
+{
+    fprintf(
+        out, "  %*s  %s", time_width, "...",
+        sim_count(n_lines, are_adjacent ? "more event" : "other event").text);
+    if (n_leaders > 0) {
+        fprintf(out, ", with %s", sim_count(n_leaders, "new leader").text);
+    }
+    fputs(" ('--trace -' has every step)\n", out);
+}
+
 void timeline_print(const struct timeline *timeline, unsigned max_rows,
                     FILE *out)
 {
-    assert(max_rows >= sim_min(timeline->n_lines, TIMELINE_MIN_ROWS));
-    assert(max_rows <= KEPT_LINES);
+    assert(timeline->n_kept > 0);
+    assert(max_rows >= timeline_least_rows(timeline));
+    assert(max_rows <= SCREENFUL_ROWS);
     const struct line *lines = timeline->lines;
-    uint64_t count = timeline->n_lines;
-    uint64_t n_last = count > max_rows ? max_rows / 3 : 0;
-    uint64_t n_first = count > max_rows ? max_rows - n_last - 1 : count;
-    int width = (int)strlen(time_of(&lines[slot_of(count - 1)]).text);
+    size_t last = timeline->n_kept - 1;
+    bool is_shown[sizeof timeline->lines / sizeof *lines] = {false};
+    size_t room = max_rows - (timeline->n_lines > max_rows ? 2 : 1);
+    room -= choose(timeline, true, room, is_shown);
+    choose(timeline, false, room, is_shown);
+    is_shown[last] = true;
 
-    for (uint64_t i = 0; i < n_first; i++) {
-        print_line(&lines[i], width, out);
-    }
-    if (count > max_rows) {
-        uint64_t n_leaders = lines[slot_of(count - n_last - 1)].n_leaders -
-                             lines[n_first - 1].n_leaders;
-        fprintf(out, "  %*s  %" PRIu64 " more events", width, "...",
-                count - n_first - n_last);
-        if (n_leaders > 0) {
-            fprintf(out, ", with %s", sim_count(n_leaders, "new leader").text);
+    uint64_t n_lines = timeline->n_lines;
+    uint64_t n_leaders = timeline->n_leaders;
+    unsigned n_gaps = 0;
+    for (size_t i = 0, next = 0; i <= last; i++) {
+        if (is_shown[i]) {
+            n_lines--;
+            n_leaders -= lines[i].is_of_leader;
+            n_gaps += lines[i].number != next;
+            next = lines[i].number + 1;
         }
-        fputs(" ('--trace -' has every step)\n", out);
     }
-    for (uint64_t i = count - n_last; i < count; i++) {
-        print_line(&lines[slot_of(i)], width, out);
+
+    /* The count stands in the gap if there is only one, and else at the end. */
+    int width = (int)strlen(time_of(&lines[last]).text);
+    for (size_t i = 0, next = 0; i <= last; i++) {
+        if (!is_shown[i]) {
+            continue;
+        }
+        if (n_gaps == 1 && lines[i].number != next) {
+            print_left_out(n_lines, n_leaders, true, width, out);
+        }
+        print_line(&lines[i], width, out);
+        next = lines[i].number + 1;
+    }
+    if (n_gaps > 1) {
+        print_left_out(n_lines, n_leaders, false, width, out);
     }
 }

@@ -1,15 +1,12 @@
 /* The timeline of one run: its faults, their ends, its leaders and the requests
  * of its operator, a line for each. It keeps only the first and the last lines,
- * so its size does not depend on the run. */
+ * and those of the script, so its size does not depend on the run. */
 #ifndef TOOLS_REPORT_TIMELINE_H
 #define TOOLS_REPORT_TIMELINE_H
 
 #include <stdio.h>
 
 #include "sim/trace/listener.h"
-
-/* A shortened timeline has a first line, a count of the rest, and its end. */
-#define TIMELINE_MIN_ROWS 3u
 
 struct timeline;
 
@@ -26,9 +23,13 @@ void timeline_add(struct timeline *timeline, uint64_t time_us,
 /* Returns how many rows the whole timeline would take. */
 uint64_t timeline_rows(const struct timeline *timeline);
 
-/* Prints at most `max_rows` lines of at most 80 columns. If there are more, one
- * line counts those in the middle. That takes TIMELINE_MIN_ROWS. `max_rows` is
- * at most SCREENFUL_ROWS. */
+/* Returns the rows that it needs for the script's steps and their results, up
+ * to SCREENFUL_ROWS, and for its first and last line. */
+unsigned timeline_least_rows(const struct timeline *timeline);
+
+/* Prints at most `max_rows` lines of at most 80 columns, those of the script
+ * before any others. One line counts those that are left out. `max_rows` is
+ * from timeline_least_rows() to SCREENFUL_ROWS. */
 void timeline_print(const struct timeline *timeline, unsigned max_rows,
                     FILE *out);
 

@@ -1,5 +1,6 @@
 command_sources += files(
   'adapt.c',
+  'changes.c',
   'death.c',
   'draws.c',
   'guide.c',

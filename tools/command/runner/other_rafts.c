@@ -14,6 +14,7 @@
 #include "tools/command/cli/text_file.h"
 #include "tools/command/load/node.h"
 #include "tools/command/runner/adapt.h"
+#include "tools/command/runner/changes.h"
 #include "tools/command/runner/settings.h"
 
 static bool is_other(const struct sim_node_type *type)
@@ -142,13 +143,26 @@ static char *relax(const cJSON *key, const struct sim_node_type *type,
     return bytes;
 }
 
-static char *read_shipped(const char *name, char *bytes, size_t *size)
+static char *read_shipped(const char *name, const char *path, char *bytes,
+                          size_t *size)
 {
-    char *folder = shipped_folder();
-    char *path = sim_format("%s/%s.json", folder, name);
+    struct strvec names = shipped_all_names();
+    bool is_shipped = strvec_has(&names, name);
+    strvec_free(&names);
     free(bytes);
-    bytes = input_read(path, size);
-    free(path);
+    if (!is_shipped) {
+        struct sim_phrase shown = sim_phrase("%s", name);
+        terminal_make_plain(shown.text, TERMINAL_ONE_LINE);
+        complain("%s: /" OTHER_RAFTS_KEY "/otherwise: no shipped scenario is "
+                 "named \"%s\"",
+                 input_name(path), shown.text);
+        return NULL;
+    }
+
+    char *folder = shipped_folder();
+    char *file = sim_format("%s/%s.json", folder, name);
+    bytes = input_read(file, size);
+    free(file);
     free(folder);
     return bytes;
 }
@@ -166,19 +180,46 @@ static cJSON *read_valid_key(const char *bytes, size_t size)
     return key;
 }
 
-static char *resolve(const struct sim_node_type *type, const char *path,
-                     char *bytes, size_t *size)
+static char *apply_key(const cJSON *key, const struct sim_node_type *type,
+                       struct sim_remarks *changes, const char *path,
+                       char *bytes, size_t *size)
+{
+    /* A run with unmet needs is reported as a whole, as not tested. */
+    cJSON *before = changes != NULL && !unmet_needs_any(find_unmet(key, type))
+                        ? settings_tree(bytes, *size)
+                        : NULL;
+    bytes = apply_own_settings(key, path, bytes, size);
+    bytes = bytes != NULL ? relax(key, type, bytes, size) : NULL;
+    if (before != NULL && bytes != NULL) {
+        cJSON *after = settings_tree(bytes, *size);
+        changes_remark(before, after, "\"" OTHER_RAFTS_KEY "\"",
+                       SIM_REMARK_NOT_CHECKED, changes);
+        cJSON_Delete(after);
+    }
+    cJSON_Delete(before);
+    return bytes;
+}
+
+static char *resolve(const struct sim_node_type *type,
+                     struct sim_remarks *changes, const char *path, char *bytes,
+                     size_t *size)
 {
     cJSON *key = read_valid_key(bytes, *size);
     const char *substitute = json_text(key, "otherwise");
     if (substitute != NULL && unmet_needs_any(find_unmet(key, type))) {
-        bytes = read_shipped(substitute, bytes, size);
+        bytes = read_shipped(substitute, path, bytes, size);
+        if (bytes != NULL && changes != NULL) {
+            sim_remarks_add(changes, SIM_REMARK_ADAPTED,
+                            "/" OTHER_RAFTS_KEY "/otherwise",
+                            "this Raft lacks what the scenario needs, so %s "
+                            "runs in its place",
+                            substitute);
+        }
         cJSON_Delete(key);
         key = read_valid_key(bytes, *size);
     }
     if (key != NULL) {
-        bytes = apply_own_settings(key, path, bytes, size);
-        bytes = bytes != NULL ? relax(key, type, bytes, size) : NULL;
+        bytes = apply_key(key, type, changes, path, bytes, size);
     }
     cJSON_Delete(key);
     return bytes;
@@ -207,7 +248,8 @@ static bool fits(const struct strvec *settings, const char *bytes, size_t size)
 }
 
 char *other_rafts_apply(const struct sim_node_type *type,
-                        const struct strvec *settings, const char *path,
+                        const struct strvec *settings,
+                        struct sim_remarks *changes, const char *path,
                         char *bytes, size_t *size)
 {
     if (!is_other(type)) {
@@ -223,7 +265,7 @@ char *other_rafts_apply(const struct sim_node_type *type,
 
     bytes = settings_apply(&before, path, bytes, size);
     bool fit_before = bytes != NULL && fits(&after, bytes, *size);
-    bytes = resolve(type, path, bytes, size);
+    bytes = resolve(type, changes, path, bytes, size);
     if (bytes != NULL) {
         bytes = settings_apply(&after, path, bytes, size);
         if (bytes == NULL && fit_before) {

@@ -6,6 +6,7 @@
 #ifndef TOOLS_OTHER_RAFTS_H
 #define TOOLS_OTHER_RAFTS_H
 
+#include "sim/base/remarks.h"
 #include "sim/node.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/strvec.h"
@@ -34,9 +35,11 @@ bool other_rafts_changes(const char *path, const struct sim_node_type *type);
 
 /* Does what settings_apply() does, and resolves the key for nodes of `type`,
  * unless that is NULL. Settings of the key come before that, and the others
- * after it, so that they win. The key's "need" stays only if it is unmet. */
+ * after it, so that they win. The key's "need" stays only if it is unmet.
+ * `changes`, unless it is NULL, gets remarks on what the key has changed. */
 char *other_rafts_apply(const struct sim_node_type *type,
-                        const struct strvec *settings, const char *path,
+                        const struct strvec *settings,
+                        struct sim_remarks *changes, const char *path,
                         char *bytes, size_t *size);
 
 /* Returns what nodes of `type` lack of the "need" in a scenario's text. */

@@ -28,6 +28,7 @@
 #include "tools/command/load/node.h"
 #include "tools/command/process/child.h"
 #include "tools/command/runner/adapt.h"
+#include "tools/command/runner/changes.h"
 #include "tools/command/runner/other_rafts.h"
 #include "tools/command/runner/settings.h"
 #include "tools/command/runner/smoke.h"
@@ -410,18 +411,25 @@ static char *describe(const char *path, char *bytes, size_t *size)
     return take_edited(&json, &text, bytes, size);
 }
 
-static char *adapt(const struct run_request *request, char *bytes, size_t *size)
+static char *adapt(const struct run_request *request,
+                   struct sim_remarks *changes, char *bytes, size_t *size)
 {
     cJSON *tree = settings_tree(bytes, *size);
     if (tree == NULL) {
         return bytes;
     }
     if (request->portable && request->type != NULL) {
-        cJSON *set = request->set.count > 0 ? cJSON_Duplicate(tree, 1) : NULL;
+        cJSON *set = request->set.count > 0 || changes != NULL
+                         ? cJSON_Duplicate(tree, 1)
+                         : NULL;
         adapt_make_portable(tree, request->type);
         adapt_to_limits(tree, program_limits(request->type));
         settings_restore(&request->set, set, tree);
         cJSON_DeleteItemFromObjectCaseSensitive(tree, OTHER_RAFTS_KEY);
+        if (changes != NULL) {
+            changes_remark(set, tree, "--portable", SIM_REMARK_DROPPED,
+                           changes);
+        }
         cJSON_Delete(set);
     }
     if (request->election_timeout_us > 0) {
@@ -591,18 +599,21 @@ char *run_request_edit(const struct run_request *request, const char *path,
         }
         bytes = compose(request, composer, size);
     }
+    /* A composed scenario is made for its Raft, so its changes tell nothing. */
+    struct sim_remarks *changes = is_composed ? NULL : request->changes;
+
     /* A composer writes a valid scenario in the standard spelling, with a
      * description. Reading it only to check that would slow down every run. */
     if (!is_composed || request->set.count > 0) {
         bytes = other_rafts_apply(request->portable ? NULL : request->type,
-                                  &request->set, path, bytes, size);
+                                  &request->set, changes, path, bytes, size);
         if (bytes == NULL || !normalize(&bytes, size)) {
             return bytes;
         }
         bytes = describe(path, bytes, size);
     }
     if (request->portable || request->election_timeout_us > 0) {
-        bytes = adapt(request, bytes, size);
+        bytes = adapt(request, changes, bytes, size);
     }
     bytes = add_continuation(request->continuation, bytes, size);
     return request->rules ? expect_rules(bytes, size) : bytes;

@@ -55,6 +55,10 @@ struct run_request {
     bool step_numbers; /* Whether the trace numbers its steps. */
     bool verbose, quiet; /* Whether to print the trace too; or only failures. */
     bool json, brief; /* Whether to print JSON; and without costly metrics. */
+    bool sources; /* Whether JSON has the files that the nodes have loaded. */
+    /* Unless it is NULL, run_request_edit() names in it what it has dropped
+     * from a scenario or changed for the Raft. It is not an option. */
+    struct sim_remarks *changes;
     bool samples, lines; /* Whether JSON has each wait; and line coverage. */
 };
 
@@ -328,6 +332,12 @@ static const struct option_row run_request_rows[] = {
      .commands = "run",
      .help = "With --json: add the lines of a program's source that have run, "
              "from which 'raftsim test' makes its coverage."},
+    {.name = "sources",
+     OPTION_FIELD(struct run_request, sources),
+     .forwarding = FORWARD_TO_WORKERS,
+     .commands = "run",
+     .help = "With --json: add the files of code that the nodes have loaded, "
+             "by which --against checks that each build runs its own."},
     {.name = "identify",
      OPTION_FIELD(struct run_request, identify),
      .forwarding = FORWARD_TO_WORKERS,

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "sim/base/text.h"
+#include "sim/run/expectations.h"
 #include "sim/run/records.h"
 #include "sim/trace/listener.h"
 #include "tools/command/cli/wall_clock.h"
@@ -307,6 +308,22 @@ static void live_run_end(struct live_run *live, const struct sim_result *result,
     }
 }
 
+/* Fills the options' `remarks` and `expectations`, if the run is over. */
+static void describe_end(struct sim_simulation *simulation,
+                         const struct runner_options *options,
+                         const struct runner_outcome *outcome)
+{
+    if (outcome->result.verdict == SIM_VERDICT_RUNNING) {
+        return;
+    }
+    if (options->remarks != NULL) {
+        sim_simulation_remark(simulation, options->remarks);
+    }
+    if (options->expectations != NULL) {
+        sim_simulation_list_expectations(simulation, options->expectations);
+    }
+}
+
 /* Returns the simulation at its end, to be freed. */
 static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
                                          const struct runner_options *options,
@@ -353,10 +370,7 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
         outcome->violation_step =
             sim_simulation_first_rule_violation(simulation, options->rule);
     }
-    if (options->remarks != NULL &&
-        outcome->result.verdict != SIM_VERDICT_RUNNING) {
-        sim_simulation_remark(simulation, options->remarks);
-    }
+    describe_end(simulation, options, outcome);
     return simulation;
 }
 
@@ -400,9 +414,8 @@ bool runner_run_twice(const struct sim_scenario *scenario,
                    !runner_is_ended_by_node(&outcome->result);
     if (differs) {
         sim_double_check_describe(check, difference);
-    } else if (options->remarks != NULL &&
-               outcome->result.verdict != SIM_VERDICT_RUNNING) {
-        sim_simulation_remark(first, options->remarks);
+    } else {
+        describe_end(first, options, outcome);
     }
     sim_double_check_free(check);
     leaks_check(!differs && leaks_may_fail(&outcome->result));

@@ -5,6 +5,7 @@
 #ifndef TOOLS_RUNNER_H
 #define TOOLS_RUNNER_H
 
+#include "sim/expect/listing.h"
 #include "sim/explain/blame.h"
 #include "sim/explain/why.h"
 #include "sim/run/double_check.h"
@@ -43,6 +44,7 @@ struct runner_options {
 
     /* Each of the rest may be NULL. */
     struct sim_remarks *remarks; /* Gets notes on parts without effect. */
+    struct sim_expectations *expectations; /* Gets their results. */
     struct sim_samples *samples; /* Gets measured waits, unless run twice. */
     struct tail *tail; /* Gets the last steps, for runner_last_steps(). */
     struct runner_inspector *inspector; /* Called by runner_explain(). */

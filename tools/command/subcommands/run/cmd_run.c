@@ -19,6 +19,7 @@
 #include "tools/command/process/child.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
+#include "tools/command/program/sources.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/files.h"
 #include "tools/command/report/junit.h"
@@ -103,6 +104,9 @@ static const char *option_conflict(const struct run *run)
     if (request->lines && !request->json) {
         return "--lines needs --json";
     }
+    if (request->sources && !request->json) {
+        return "--sources needs --json";
+    }
     if (guide_conflict(request) != NULL) {
         return guide_conflict(request);
     }
@@ -176,7 +180,11 @@ static enum exit_code run_file(struct run *run, const char *const *files, int i)
     const uint64_t *seed =
         run->request.seed.given ? &run->request.seed.value : NULL;
     struct input_text text;
-    char *bytes = run_request_read(&run->request, files[i], &text.size);
+    struct sim_remarks changes = {0};
+    struct run_request request = run->request;
+    request.changes = &changes;
+    run->changes = &changes;
+    char *bytes = run_request_read(&request, files[i], &text.size);
     text.bytes = bytes;
     struct sim_scenario *scenario =
         bytes == NULL
@@ -188,6 +196,7 @@ static enum exit_code run_file(struct run *run, const char *const *files, int i)
                       : run->request.set.count > 0 ? "cannot be read, or --set "
                                                      "does not fit it"
                                                    : "cannot be read");
+        sim_remarks_clear(&changes);
         free(bytes);
         return runner_is_interrupted() ? EXIT_INTERRUPTED : EXIT_BAD_INPUT;
     }
@@ -205,6 +214,7 @@ static enum exit_code run_file(struct run *run, const char *const *files, int i)
         run_isolated(run, &work.base, &code);
     }
     sim_scenario_free(scenario);
+    sim_remarks_clear(&changes);
     free(bytes);
     return code;
 }
@@ -266,6 +276,11 @@ static enum exit_code run_files(struct run *run, const char *const *files,
         good += one == EXIT_AS_EXPECTED ? 1 : 0;
         add_junit_case(&suite, run, files[i], one);
     }
+    if (run->state->n_not_tested == (uint64_t)count) {
+        struct junit_case one = {.name = "verdict", .failure = "undecided"};
+        sim_text_put(&one.message, "No scenario could be tested.");
+        junit_add(&suite, one);
+    }
     if (!write_junit(run, &suite) && code < EXIT_BAD_INPUT) {
         code = EXIT_BAD_INPUT;
     }
@@ -278,7 +293,7 @@ static enum exit_code run_files(struct run *run, const char *const *files,
         run_print_origins(run);
         run_print_counts(run, 1, 1, "scenario");
     }
-    return code;
+    return run_decide(run, (uint64_t)count, code);
 }
 
 /* Runs the scenarios, at least one, and reports them in the order given. */
@@ -311,6 +326,10 @@ static enum exit_code load_node_and_run(struct run *run,
     /* With many seeds, the first failures are enough. */
     run->failures = failure_list_new(run->many_seeds ? GITHUB_MAX_ANNOTATIONS
                                                      : (size_t)count);
+    run->is_single = count == 1 && !run->many_seeds;
+    if (run->request.sources) {
+        sources_watch();
+    }
     run->state = child_share(sizeof *run->state);
     code = run_finish(run, run->request.seeds.from_input ? run_batches(run)
                            : run->many_seeds ? run_seeds(run, files, count)

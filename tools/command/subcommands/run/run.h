@@ -40,6 +40,9 @@ struct run {
     struct guide *guide; /* State of a coverage-guided search, or NULL. */
     FILE *trace;         /* File of --trace, opened with the first run. */
     struct remark_counts *remarks; /* Scenario's untested parts, or NULL. */
+    /* What was dropped from the current scenario, or changed in it. */
+    const struct sim_remarks *changes;
+    bool is_single;                /* Whether the command makes only one run. */
     struct duplicates duplicates;  /* Counts of equal failures. */
     struct failure_list *failures; /* Failures to list at the end. */
     struct run_state *state;       /* The run in progress. */
@@ -73,6 +76,11 @@ void run_print_origins(const struct run *run);
  * need be. Runs that were not tested are taken out of `n_passed`. */
 void run_print_counts(const struct run *run, uint64_t n_passed, uint64_t n_done,
                       const char *noun);
+
+/* Returns the exit code of `n_done` runs whose highest is `code`. If none of
+ * them has tested its scenario, it says that the result is undecided. */
+enum exit_code run_decide(const struct run *run, uint64_t n_done,
+                          enum exit_code code);
 
 /* Returns whether to be short: JSON with --brief, or text with many seeds. */
 bool run_is_brief(const struct run *run);

@@ -1,5 +1,6 @@
 /* Makes one run of `raftsim run`, saves its failure and reports it. It also
  * handles the trace file, and warns of a scenario shrunk with another Raft. */
+#include <assert.h>
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -29,6 +30,7 @@
 #include "tools/command/program/lines.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
+#include "tools/command/program/sources.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/origin.h"
@@ -92,6 +94,30 @@ void run_print_origins(const struct run *run)
 
 /* --- scenarios that need what the node lacks ------------------------------ */
 
+static bool is_dropped_expectation(const struct sim_remark *remark)
+{
+    return remark->kind == SIM_REMARK_DROPPED ||
+           remark->kind == SIM_REMARK_NOT_CHECKED;
+}
+
+/* Adds what the scenario lost before the run to what the run has left out. */
+static void add_changes(const struct sim_remarks *changes,
+                        struct sim_remarks *remarks,
+                        struct sim_expectations *expectations)
+{
+    for (size_t i = 0; i < changes->count; i++) {
+        const struct sim_remark *change = &changes->items[i];
+        sim_remarks_add(remarks, change->kind, change->pointer, "%s",
+                        change->text);
+        if (expectations != NULL && is_dropped_expectation(change)) {
+            sim_expectations_add(expectations, change->pointer,
+                                 change->pointer + strlen("/expect/"),
+                                 SIM_EXPECTATION_NOT_CHECKED, "%s",
+                                 change->text);
+        }
+    }
+}
+
 /* The remark tells sweeps and --strict that the scenario's claim is untested.
  */
 static void remark_unmet_needs(struct unmet_needs needs,
@@ -121,10 +147,37 @@ void run_print_counts(const struct run *run, uint64_t n_passed, uint64_t n_done,
     report_end_verdict(&run->runner, stdout);
 }
 
+enum exit_code run_decide(const struct run *run, uint64_t n_done,
+                          enum exit_code code)
+{
+    assert(run->state->n_not_tested <= n_done);
+    if (code != EXIT_AS_EXPECTED || run->state->n_not_tested < n_done) {
+        return code;
+    }
+    if (!run->request.json) {
+        terminal_print(stdout, TERMINAL_CAUTION, "UNDECIDED");
+        fputs(": no scenario could be tested", stdout);
+        report_end_verdict(&run->runner, stdout);
+    }
+    return EXIT_UNEXPECTED;
+}
+
 /* --- the run -------------------------------------------------------------- */
 
+static void print_unchecked(const struct report *report)
+{
+    const struct sim_expectations *list = report->expectations;
+    printf("%s:\n", input_name(report->path));
+    for (size_t i = 0; i < list->count; i++) {
+        if (list->items[i].result == SIM_EXPECTATION_NOT_CHECKED) {
+            report_print_expectation(&list->items[i], terminal_width(stdout),
+                                     stdout);
+        }
+    }
+}
+
 /* Even -q says that a regression test has passed without showing a fix, and
- * that a scenario was not tested. */
+ * that a scenario was not tested, or some of its expectations. */
 static void print_doubt(const struct report *report)
 {
     const struct sim_remark *doubt = regression_doubt(report->remarks);
@@ -135,6 +188,9 @@ static void print_doubt(const struct report *report)
         char *needs = features_describe_needs(report->unmet_needs);
         printf("%s: %s\n", input_name(report->path), needs);
         free(needs);
+    } else if (report_n_unchecked(report) > 0 &&
+               !report->outcome->result.violated) {
+        print_unchecked(report);
     }
     fflush(stdout);
 }
@@ -442,10 +498,15 @@ static enum exit_code run_once(struct run *run, const char *path,
     struct runner_outcome outcome;
     struct sim_difference difference = {.step = 0};
     struct sim_remarks remarks = {0};
+    struct sim_expectations expectations = {.items = NULL};
     struct sim_samples samples = {.commits = 0};
     struct tail tail = {.is_attached = false};
+    if (run->request.sources) {
+        sources_watch();
+    }
     simulation->seed = seed;
     run->runner.remarks = &remarks;
+    run->runner.expectations = run_is_brief(run) ? NULL : &expectations;
     run->runner.is_brief =
         run_is_brief(run) && !run->request.guided && !run->request.diagnose;
     run->runner.keeps_coverage = run->request.identify && run->request.lines;
@@ -466,6 +527,8 @@ static enum exit_code run_once(struct run *run, const char *path,
                             .options = &run->runner,
                             .outcome = &outcome,
                             .remarks = &remarks,
+                            .expectations = run->runner.expectations,
+                            .is_single = run->is_single,
                             .strict = run->request.strict && !run->many_seeds};
     run->runner.samples = run->request.samples ? &samples : NULL;
     /* Tracing costs up to a fifth of a run, which many seeds should not pay. */
@@ -475,11 +538,14 @@ static enum exit_code run_once(struct run *run, const char *path,
     make_run(run, &report, bar ? &run->bar : NULL, &outcome, &difference);
     report.samples = run->runner.samples;
     run->runner.samples = NULL;
+    add_changes(run->changes, &remarks, run->runner.expectations);
+    run->runner.expectations = NULL;
     if (outcome.trace_error != 0) {
         tail_clear(&tail);
         run->runner.tail = NULL;
         report_write_error(run, run->request.trace, outcome.trace_error);
         sim_remarks_clear(&remarks);
+        sim_expectations_clear(&expectations);
         sim_samples_clear(&samples);
         free(report.timeline);
         return EXIT_BAD_INPUT;
@@ -499,6 +565,7 @@ static enum exit_code run_once(struct run *run, const char *path,
     if (program_report_refusal(simulation->node_type)) {
         free(last_steps);
         sim_remarks_clear(&remarks);
+        sim_expectations_clear(&expectations);
         sim_samples_clear(&samples);
         free(report.timeline);
         sim_difference_clear(&difference);
@@ -527,6 +594,11 @@ static enum exit_code run_once(struct run *run, const char *path,
         line_counters_take(&lines);
     }
     report.line_coverage = run->request.lines ? &lines : NULL;
+    struct strvec sources = {0};
+    if (run->request.sources) {
+        sources = sources_take(simulation->node_type, &lines);
+        report.sources = &sources;
+    }
     const struct program_cost cost =
         report.continues ? (struct program_cost){0}
                          : program_take_cost(simulation->node_type);
@@ -537,9 +609,11 @@ static enum exit_code run_once(struct run *run, const char *path,
     free(saved_path);
     free(last_steps);
     sim_remarks_clear(&remarks);
+    sim_expectations_clear(&expectations);
     sim_samples_clear(&samples);
     free(report.timeline);
     lines_clear(&lines);
+    strvec_free(&sources);
     if (run->junit != NULL || run->many_seeds) {
         implementation_join_guesses(&run->guesses,
                                     program_guesses(simulation->node_type));

@@ -24,6 +24,7 @@ struct scenario_file {
     bool is_composed;                 /* The text is made anew for each seed. */
     uint64_t seed;                    /* The seed for which it was read. */
     struct remark_counts remarks;     /* Its parts that tested nothing. */
+    struct sim_remarks changes;       /* What it has lost for this Raft. */
     struct guide *guide; /* Coverage-guided search (--guided), or NULL. */
 };
 
@@ -77,6 +78,7 @@ static bool read_file(struct seed_loop *loop, int i, uint64_t seed)
     struct run_request request =
         run_request_single(&loop->run->request, seed, false);
     size_t size = 0;
+    request.changes = &loop->files[i].changes;
     char *bytes = run_request_read(&request, loop->files[i].path, &size);
     if (bytes == NULL) {
         return false;
@@ -155,6 +157,7 @@ static enum exit_code run_one(struct seed_loop *loop, int i, uint64_t seed)
     if (without_apply(run->request.without, scenario, loop->files[i].path) &&
         run_open_trace(run)) {
         run->remarks = &loop->files[i].remarks;
+        run->changes = &loop->files[i].changes;
         if (seed == loop->seeds.first) {
             run_add_origin(run, loop->files[i].path, scenario);
         }
@@ -278,7 +281,9 @@ static enum exit_code print_end(const struct seed_loop *loop,
                               stderr);
     }
     if (!idle) {
-        return code;
+        return run->state->n_done > 0
+                   ? run_decide(run, run->state->n_done, code)
+                   : code;
     }
     fputs("FAILED: " REPORT_TESTED_NOTHING " (--strict)", out);
     report_end_verdict(&run->runner, out);
@@ -353,6 +358,7 @@ enum exit_code run_seeds(struct run *run, const char *const *files, int count)
         sim_scenario_text_free(loop.files[i].parsed);
         free((char *)loop.files[i].text.bytes);
         remark_counts_clear(&loop.files[i].remarks);
+        sim_remarks_clear(&loop.files[i].changes);
         free(loop.files[i].guide);
     }
     free(loop.files);

@@ -76,8 +76,10 @@ static void add_property_results(struct junit_suite *suite,
             junit_add_property(
                 suite, sim_property_title((enum sim_property)i),
                 sim_phrase(
-                    "%s; evaluated %s", test_property_labels[result].word,
-                    sim_count(verdict->properties.evaluated[i], "time").text)
+                    "%s; evaluated %s, for %s",
+                    test_property_labels[result].word,
+                    sim_count(verdict->properties.evaluated[i], "time").text,
+                    property_counts_describe(&verdict->properties, i).text)
                     .text);
         }
     }

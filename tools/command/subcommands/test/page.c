@@ -190,8 +190,9 @@ static void add_properties(struct sim_text *html,
             html_add_text(html, "<tr><th>",
                           sim_property_title((enum sim_property)i), "<td>");
             add_label(html, &test_property_labels[result]);
-            test_add_count(&text, verdict->properties.evaluated[i], "time");
-            flush_text(html, "<td>evaluated ", &text, "</tr>\n");
+            sim_text_put(
+                &text, property_counts_describe(&verdict->properties, i).text);
+            flush_text(html, "<td>", &text, "</tr>\n");
         }
     }
     sim_text_put(html, "</table>\n");

@@ -1,5 +1,5 @@
-/* Prints which properties held in `raftsim test`, and how often each was
- * evaluated. */
+/* Prints which properties held in `raftsim test`, and what was compared
+ * for each. */
 #include <stdio.h>
 #include <string.h>
 
@@ -8,12 +8,14 @@
 #include "sim/check/checks.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/report/report.h"
+#include "tools/command/report/property_counts.h"
 #include "tools/command/subcommands/test/screen.h"
 #include "tools/command/verdict/verdict.h"
 
 /* A pass names so many, which are those of the paper's Figure 3 if all held. */
 #define MAX_NAMES 5u
+
+#define RESULT_WIDTH 15 /* The column that says "held". */
 
 /* Appends "A, B and 3 more properties" for those with this result, if any. */
 static void add_names(struct sim_text *text, const struct test_verdict *verdict,
@@ -55,15 +57,17 @@ void test_print_properties(const struct test_verdict *verdict, FILE *out)
     if (verdict->properties.listed == 0) {
         return;
     }
-    fprintf(out, "%-63s%16s\n", "property", "times evaluated");
+    fprintf(out, "%-*s%s\n", PROPERTY_HEADING_WIDTH + RESULT_WIDTH, "property",
+            "compared");
     for (uint32_t i = 0; i < sim_property_count(); i++) {
         enum test_property_result result = test_property_result(verdict, i);
         const struct test_label *label = &test_property_labels[result];
         if (result != TEST_NOT_EVALUATED) {
-            fprintf(out, "%-51s", sim_property_title((enum sim_property)i));
+            fprintf(out, "%-*s", PROPERTY_HEADING_WIDTH,
+                    sim_property_heading((enum sim_property)i));
             terminal_print(out, label->style, label->word);
-            fprintf(out, "%*s\n", 28 - (int)strlen(label->word),
-                    report_with_commas(verdict->properties.evaluated[i]).text);
+            fprintf(out, "%*s%s\n", RESULT_WIDTH - (int)strlen(label->word), "",
+                    property_counts_describe(&verdict->properties, i).text);
         }
     }
     fputc('\n', out);

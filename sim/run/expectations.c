@@ -1,0 +1,315 @@
+/* Says what has become of the keys of "expect" that are about the whole run.
+ * Each is a row of `keys`, so none can be left out in silence. */
+#include "sim/run/expectations.h"
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/remarks.h"
+#include "sim/base/text.h"
+#include "sim/check/checker.h"
+#include "sim/expect/expect.h"
+#include "sim/expect/listing.h"
+#include "sim/liveness/audit.h"
+#include "sim/liveness/majority.h"
+#include "sim/liveness/progress.h"
+#include "sim/node/traits.h"
+#include "sim/run/internal.h"
+#include "sim/scenario/scenario.h"
+#include "sim/simulation.h"
+#include "sim/world/cluster.h"
+
+#define HIDES_LOG "the node does not show its log"
+#define NO_PROGRESS "\"progress_within\" is \"never\""
+
+static bool expects_progress(const struct sim_simulation *simulation)
+{
+    return simulation->scenario->expect.progress_within_us != SIM_UNLIMITED;
+}
+
+/* --- why a key was not checked -------------------------------------------- */
+
+static const char *why_no_progress(const struct sim_simulation *simulation)
+{
+    if (sim_result_evaluated(&simulation->result, SIM_PROGRESS) > 0) {
+        return NULL;
+    }
+    if (simulation->progress.n_overloaded > 0) {
+        return "the load was too high for a wait to end in time";
+    }
+    return simulation->cluster->traits.lacks_service
+               ? "no client program was seen to write after the faults"
+               : "the cluster was never whole again";
+}
+
+static const char *why_no_faults(const struct sim_simulation *simulation)
+{
+    if (!expects_progress(simulation)) {
+        return NO_PROGRESS;
+    }
+    if (!simulation->result.no_fault_stayed) {
+        return NULL;
+    }
+    if (simulation__lacks_last_write(simulation) || simulation->was_idle) {
+        return "no write was seen to succeed";
+    }
+    return simulation->progress.has_healed_instead
+               ? "raftsim healed the faults; a correct Raft with these "
+                 "settings need not work with them"
+               : "no fault lasted to the end";
+}
+
+static const char *why_no_rest(const struct sim_simulation *simulation)
+{
+    const struct sim_cluster *cluster = simulation->cluster;
+    if (!expects_progress(simulation)) {
+        return NO_PROGRESS;
+    }
+    return cluster->traits.hides_log || !cluster->knows_leaders
+               ? HIDES_LOG
+               : why_no_progress(simulation);
+}
+
+static const char *why_no_rules(const struct sim_simulation *simulation)
+{
+    return simulation->cluster->traits.hides_log ? HIDES_LOG : NULL;
+}
+
+/* The settings are checked in each step, and the rest after the run. */
+static const char *why_no_promises(const struct sim_simulation *simulation)
+{
+    const struct sim_cluster *cluster = simulation->cluster;
+    if (!expects_progress(simulation)) {
+        return NO_PROGRESS ", which leaves out the requests after the run";
+    }
+    if (cluster->traits.lacks_service || !cluster->knows_leaders) {
+        return "the node does not show its leader";
+    }
+    if (cluster->n_damaged > 0) {
+        return "a file is corrupted, which leaves out the requests after the "
+               "run";
+    }
+    return simulation->audit.is_finished
+               ? NULL
+               : "the requests after the run were cut short: the cluster was "
+                 "not whole, or its leaders did not stay";
+}
+
+static const char *why_no_leaks(const struct sim_simulation *simulation)
+{
+    return simulation->cluster->traits.owns_storage
+               ? NULL
+               : "only a program has descriptors and threads";
+}
+
+/* --- what was measured ---------------------------------------------------- */
+
+static void add_progress(struct sim_text *text,
+                         const struct sim_simulation *simulation)
+{
+    const struct sim_progress *progress = &simulation->progress;
+    sim_text_add(text, "%s for a commit took %s%s",
+                 sim_count(progress->n_reached, "wait").text,
+                 progress->n_reached > 1 ? "at most " : "",
+                 sim_seconds_cut(progress->longest_us, 3).text);
+    if (progress->broken_us > 0) {
+        sim_text_add(text, "; it does not limit the %s with faults",
+                     sim_seconds_cut(progress->broken_us, 3).text);
+    }
+    if (progress->n_overloaded > 0) {
+        sim_text_add(text, "; %s had no result because of the load",
+                     sim_count(progress->n_overloaded, "wait").text);
+    }
+}
+
+static void add_faults(struct sim_text *text,
+                       const struct sim_simulation *simulation)
+{
+    sim_text_put(text, "the last wait succeeded with ");
+    sim_tolerance_add_faults(text, &simulation->progress.tolerance);
+}
+
+static void add_rest(struct sim_text *text,
+                     const struct sim_simulation *simulation)
+{
+    sim_text_put(text, "no entry waited for a further command");
+    sim_text_put(text, simulation->served.on
+                           ? ", and leaders stayed"
+                           : "; elections were not counted, because heartbeats "
+                             "may be lost or late");
+}
+
+static void add_rules(struct sim_text *text,
+                      const struct sim_simulation *simulation)
+{
+    sim_text_add(text, "no rule was broken in %s",
+                 sim_count(simulation->result.steps, "step").text);
+}
+
+static void add_promises(struct sim_text *text,
+                         const struct sim_simulation *simulation)
+{
+    sim_text_put(text, "the requests after the run worked");
+    if (!simulation->audit.is_whole) {
+        sim_text_put(text, "; those that need all nodes were left out");
+    }
+}
+
+static void add_leaks(struct sim_text *text,
+                      const struct sim_simulation *simulation)
+{
+    sim_text_add(text, "no leak showed in %s without clients",
+                 sim_seconds_cut(simulation->cluster->now_us -
+                                     simulation->leaks.began_us,
+                                 3)
+                     .text);
+}
+
+/* --- the keys ------------------------------------------------------------- */
+
+/* "progress_within" has no flag. */
+#define FLAG(name) #name, offsetof(struct sim_expect, name)
+#define NO_FLAG SIZE_MAX
+
+static const struct key {
+    const char *name;
+    size_t flag; /* The offset of its bool in struct sim_expect. */
+    /* These two are only for a run that has come to its regular end. */
+    const char *(*why_unchecked)(const struct sim_simulation *simulation);
+    void (*add_measured)(struct sim_text *text,
+                         const struct sim_simulation *simulation);
+} keys[] = {
+    {"progress_within", NO_FLAG, why_no_progress, add_progress},
+    {FLAG(despite_faults), why_no_faults, add_faults},
+    {FLAG(settles), why_no_rest, add_rest},
+    {FLAG(keeps_rules), why_no_rules, add_rules},
+    {FLAG(keeps_promises), why_no_promises, add_promises},
+    {FLAG(no_leaks), why_no_leaks, add_leaks},
+};
+
+#define N_KEYS (sizeof keys / sizeof *keys)
+
+static bool is_expected(const struct sim_simulation *simulation,
+                        const struct key *key)
+{
+    const char *expect = (const char *)&simulation->scenario->expect;
+    return key->flag == NO_FLAG ? expects_progress(simulation)
+                                : *(const bool *)(expect + key->flag);
+}
+
+static bool has_regular_end(const struct sim_simulation *simulation)
+{
+    const struct sim_result *result = &simulation->result;
+    return !result->violated && (result->verdict == SIM_VERDICT_AS_EXPECTED ||
+                                 result->verdict == SIM_VERDICT_UNEXPECTED);
+}
+
+static const char *why_unchecked(const struct sim_simulation *simulation,
+                                 const struct key *key)
+{
+    if (!has_regular_end(simulation)) {
+        return "the run ended early";
+    }
+    return simulation->cluster->checker == NULL
+               ? "--no-checks turns it off"
+               : key->why_unchecked(simulation);
+}
+
+static const char *miss_of(const struct sim_result *result, const char *pointer)
+{
+    for (uint32_t i = 0; i < result->n_unmet; i++) {
+        if (strcmp(result->unmet[i].pointer, pointer) == 0) {
+            return result->unmet[i].text;
+        }
+    }
+    return NULL;
+}
+
+static void add_key(const struct sim_simulation *simulation,
+                    const struct key *key, struct sim_expectations *list)
+{
+    const struct sim_result *result = &simulation->result;
+    uint64_t within_us = simulation->scenario->expect.progress_within_us;
+    struct sim_phrase pointer = sim_phrase("/expect/%s", key->name);
+    struct sim_phrase title =
+        key->flag == NO_FLAG
+            ? sim_phrase("%s %s", key->name, sim_duration(within_us).text)
+            : sim_phrase("%s", key->name);
+    const char *miss = miss_of(result, pointer.text);
+    const char *reason = why_unchecked(simulation, key);
+    if (key->flag == NO_FLAG && result->violated &&
+        result->violation.property == SIM_PROGRESS) {
+        miss = sim_result_headline(result);
+    }
+
+    if (miss != NULL || reason != NULL) {
+        sim_expectations_add(list, pointer.text, title.text,
+                             miss != NULL ? SIM_EXPECTATION_MISSED
+                                          : SIM_EXPECTATION_NOT_CHECKED,
+                             "%s", miss != NULL ? miss : reason);
+        return;
+    }
+    struct sim_text text = {0};
+    key->add_measured(&text, simulation);
+    sim_expectations_add(list, pointer.text, title.text, SIM_EXPECTATION_MET,
+                         "%s", text.bytes);
+    free(text.bytes);
+}
+
+static void add_violation(const struct sim_simulation *simulation,
+                          struct sim_expectations *list)
+{
+    static const char pointer[] = "/expect/violation";
+    const struct sim_result *result = &simulation->result;
+    enum sim_property property = simulation->scenario->expect.property;
+    struct sim_phrase title =
+        sim_phrase("violation %s", sim_property_name(property));
+    const char *miss = miss_of(result, pointer);
+    if (result->violated && result->violation.property == property) {
+        sim_expectations_add(list, pointer, title.text, SIM_EXPECTATION_MET,
+                             "at %s: %s",
+                             sim_seconds_cut(result->violation.time_us, 3).text,
+                             sim_result_headline(result));
+    } else {
+        sim_expectations_add(list, pointer, title.text,
+                             miss != NULL ? SIM_EXPECTATION_MISSED
+                                          : SIM_EXPECTATION_NOT_CHECKED,
+                             "%s", miss != NULL ? miss : "the run ended early");
+    }
+}
+
+void sim_simulation_list_expectations(const struct sim_simulation *simulation,
+                                      struct sim_expectations *list)
+{
+    if (simulation->scenario->expect.violation) {
+        add_violation(simulation, list);
+    }
+    sim_expect_list(simulation->expect, list);
+    for (size_t i = 0; i < N_KEYS; i++) {
+        if (is_expected(simulation, &keys[i])) {
+            add_key(simulation, &keys[i], list);
+        }
+    }
+}
+
+void simulation__remark_unchecked(const struct sim_simulation *simulation,
+                                  struct sim_remarks *remarks)
+{
+    /* The other two cases have a line of their own in every report. */
+    if (!has_regular_end(simulation) || simulation->cluster->checker == NULL) {
+        return;
+    }
+    for (size_t i = 0; i < N_KEYS; i++) {
+        const char *reason = is_expected(simulation, &keys[i])
+                                 ? keys[i].why_unchecked(simulation)
+                                 : NULL;
+        if (reason != NULL) {
+            sim_remarks_add(remarks, SIM_REMARK_NOT_CHECKED,
+                            sim_phrase("/expect/%s", keys[i].name).text, "%s",
+                            reason);
+        }
+    }
+}

@@ -1,0 +1,18 @@
+/* The results of a scenario's expectations in a run. */
+#ifndef SIM_RUN_EXPECTATIONS_H
+#define SIM_RUN_EXPECTATIONS_H
+
+#include "sim/base/remarks.h"
+#include "sim/expect/listing.h"
+#include "sim/simulation.h"
+
+/* Adds each expectation of a run that is over, with its result. */
+void sim_simulation_list_expectations(const struct sim_simulation *simulation,
+                                      struct sim_expectations *list);
+
+/* Adds a remark for each key about the whole run that was not checked, unless
+ * it has one. Those of the time windows get theirs from sim_expect_remark(). */
+void simulation__remark_unchecked(const struct sim_simulation *simulation,
+                                  struct sim_remarks *remarks);
+
+#endif

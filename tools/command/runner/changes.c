@@ -1,0 +1,101 @@
+#include "tools/command/runner/changes.h"
+
+#include <cjson/cJSON.h>
+#include <stdbool.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/remarks.h"
+#include "sim/base/text.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/runner/other_rafts.h"
+
+struct comparison {
+    const char *cause;
+    enum sim_remark_kind of_removed;
+    struct sim_remarks *remarks;
+};
+
+static bool is_below(const char *pointer, const char *parent)
+{
+    size_t size = strlen(parent);
+    return strncmp(pointer, parent, size) == 0 &&
+           (pointer[size] == '\0' || pointer[size] == '/');
+}
+
+/* Returns whether the key asks nothing of a run by itself. */
+static bool asks_nothing(const char *pointer)
+{
+    const char *key = strrchr(pointer, '/') + 1;
+    bool is_of_window = is_below(pointer, "/expect/during") &&
+                        (strcmp(key, "from") == 0 || strcmp(key, "until") == 0);
+    return is_of_window || strcmp(key, "comment") == 0 ||
+           strcmp(pointer, "/" OTHER_RAFTS_KEY) == 0;
+}
+
+/* A removed list of windows, or of logs, is named by each of its items. */
+static bool has_expectations(const char *pointer, const cJSON *value)
+{
+    const char *key = strrchr(pointer, '/') + 1;
+    return is_below(pointer, "/expect") &&
+           (strcmp(key, "expect") == 0 || strcmp(key, "during") == 0 ||
+            strcmp(key, "log") == 0 ||
+            (cJSON_IsObject(value) && strstr(pointer, "/log/") == NULL &&
+             value->string == NULL));
+}
+
+static void remark_value(const struct comparison *comparison,
+                         const char *pointer, const cJSON *after)
+{
+    if (after == NULL) {
+        sim_remarks_add(comparison->remarks,
+                        is_below(pointer, "/expect") ? comparison->of_removed
+                                                     : SIM_REMARK_ADAPTED,
+                        pointer, "%s drops it", comparison->cause);
+        return;
+    }
+    char *value = cJSON_PrintUnformatted(after);
+    terminal_make_plain(value, TERMINAL_ONE_LINE);
+    sim_remarks_add(comparison->remarks, SIM_REMARK_ADAPTED, pointer,
+                    "%s changes it to %s", comparison->cause,
+                    sim_phrase("%s", value).text);
+    cJSON_free(value);
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): JSON is nested. */
+static void compare(const struct comparison *comparison, const char *pointer,
+                    const cJSON *before, const cJSON *after)
+{
+    const cJSON *item = cJSON_IsArray(after) ? after->child : NULL;
+    unsigned index = 0;
+    JSON_FOR_EACH (own, before) {
+        const cJSON *other =
+            own->string != NULL ? json_member(after, own->string) : item;
+        struct sim_phrase below =
+            own->string != NULL ? sim_phrase("%s/%s", pointer, own->string)
+                                : sim_phrase("%s/%u", pointer, index);
+        item = item != NULL ? item->next : NULL;
+        index++;
+        if (asks_nothing(below.text) || cJSON_Compare(own, other, true)) {
+            continue;
+        }
+
+        bool has_parts = other != NULL
+                             ? own->child != NULL && own->type == other->type
+                             : has_expectations(below.text, own);
+        if (has_parts) {
+            compare(comparison, below.text, own, other);
+        } else {
+            remark_value(comparison, below.text, other);
+        }
+    }
+}
+
+void changes_remark(const cJSON *before, const cJSON *after, const char *cause,
+                    enum sim_remark_kind of_removed,
+                    struct sim_remarks *remarks)
+{
+    compare(&(struct comparison){cause, of_removed, remarks}, "", before,
+            after);
+}
