@@ -154,6 +154,10 @@ void sim_why_blame(const struct sim_recorder *rec,
     if (story->has_breach) {
         blame_violation(rec, story, violation, blame);
     }
+    if (blame->rule != NULL && sim_rule_named(blame->rule)->checks_position) {
+        const struct sim_rule *misled = sim_rules_find_misled(rec);
+        blame->misled_rule = misled != NULL ? misled->name : NULL;
+    }
     if (!blame->led_there && violation != NULL &&
         violation->property != SIM_PROGRESS) {
         blame__start(rec, story, violation, blame);

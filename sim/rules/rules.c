@@ -69,7 +69,7 @@ bool rules__grants(const struct rule_step *s, enum sim_message_kind kind)
 static bool is_excused_by_call(const struct sim_rule *rule,
                                const struct rule_step *s)
 {
-    /* A node that stops does nothing in that step, and one that goes on may be
+    /* A node that stops leaves its step unfinished, and one that goes on may be
      * late with any duty. */
     if (s->r->exempt.ended || rule->kind == SIM_AVAILABILITY) {
         return true;
@@ -251,6 +251,36 @@ const struct sim_rule *sim_rules_check_record(const struct sim_recorder *rec,
                                               struct sim_text *how)
 {
     return check_record(rec, record, how, NULL);
+}
+
+static const struct sim_rule *misled_rule(const struct rule_step *s)
+{
+    for (size_t t = 0; t < GROUP_COUNT; t++) {
+        const struct sim_rule *end = groups[t]->rules + groups[t]->count;
+        for (const struct sim_rule *rule = groups[t]->rules; rule < end;
+             rule++) {
+            if (rule->trusts_position && rule->step(s)) {
+                return rule;
+            }
+        }
+    }
+    return NULL;
+}
+
+const struct sim_rule *sim_rules_find_misled(const struct sim_recorder *rec)
+{
+    const struct sim_rule *rule = NULL;
+    for (uint32_t record = 0; rule == NULL && record < rec->n_records;
+         record++) {
+        if (sim_rec_get(rec, record)->kind == REC_STEP &&
+            sim_rules_is_misstated(rec, sim_rec_input(rec, record))) {
+            char buffer[HOW_SIZE];
+            struct sim_text how = sim_text_in(buffer, sizeof buffer);
+            const struct rule_step s = step_of(rec, record, &how);
+            rule = misled_rule(&s);
+        }
+    }
+    return rule;
 }
 
 /* --- messages ------------------------------------------------------------ */

@@ -323,11 +323,12 @@ So does the harm of an attack.
   $ judge "$(finding "$vote" $leaders 9) $(finding "$stall" $slow 1) $(finding "$early" $risk 1)
   >   $(finding "$(crash 'assert(x); // why')" died 1) $(finding "crash='hang in f', function='f'" died 1)" --update-baseline >out
   Wrote b.json with 5 causes, 5 of them new.
-  $ edit b.json "b['version'] = 1; [c.update(note='on ' + c['headline']) for c in b['causes']]"
+  $ edit b.json "b['version'] = 1; del b['scenarios']; [c.update(note='on ' + c['headline']) for c in b['causes']]"
   $ now="$(finding "$vote, input='timer', callers='g'" $leaders 5) $(finding "$vote, way='w'" log_matching.different_entry 2)
   >   $(finding "$(crash 'assert(x);'), callers='g'" died 1) $(finding "crash='hang'" died 1)"
   $ judge "$now $(finding "$stall, exchange='x'" $slow 1)"
-  PASSED: 100 runs; 4 known causes ended 10% of the runs; * topics not reached (glob)
+  UNDECIDED: 100 runs; 3 known causes ended 9% of the runs; * (glob)
+  [1]
   $ judge "$now $(finding "$stall, exchange='x'" $slow 2)"
   FAILED: 1 cause in 100 runs; 3 known causes ended 9% of the runs
   [1]
@@ -342,7 +343,7 @@ So does the harm of an attack.
   Wrote b.json with 6 causes, 0 of them new.
   PASSED: 100 runs; 3 known causes ended 9% of the runs; * topics not reached (glob)
   $ edit b.json "print(b['version']); [print(c['identity'], c.get('format_1', ''), c['note']) for c in b['causes']]"
-  2
+  3
   {'stall': 'no_leader'} True on progress.not_recovered_in_time
   {'rule': 'durable_first', 'function': 'f'} True on durable_before_acknowledged.vote_not_durable
   {'rule': 'one_vote', 'input': 'timer', 'function': 'f', 'callers': 'g'}  on election_safety.second_leader_in_term
@@ -362,16 +363,36 @@ An entry stays as long as it has runs of a topic that the update has not made.
   $ judge "$(finding "$early, callers='h'" $risk 1)"
   PASSED: 100 runs; 1 known cause ended 1% of the runs; * topics not reached (glob)
 
-## An entry of format 1 that blames an unrelated breach accepts the true cause of its check (all)
+## An entry of format 1 that blames an unrelated breach accepts no other cause without its run (all)
 
   $ logs=log_matching.different_entry other="rule='conflict_is_deleted', function='g'"
   $ judge "$(finding "$vote" $logs 30) $(finding "$vote" $leaders 1)" --update-baseline &>out
   $ edit b.json "b['version'] = 1"
   $ judge "$(finding "$other" $logs 30)" | pick -o '^[A-Z]{6,}'
+  UNDECIDED
+  [1]
+  $ judge "$(finding "$other" $logs 30 "former_identity=dict($vote)")" | pick -o '^[A-Z]{6,}'
   PASSED
   $ judge "$(finding "$other" $leaders 1)" | pick -o '^[A-Z]{6,}'
   FAILED
   [1]
+
+## A test leaves out the scenarios that are newer than its baseline, until an update (all)
+
+  $ toy "$(abort_in 3)"; check --update-baseline &>out
+  $ omitted() { check --json r.json "$@" &>out; pick -o '"[a-z-]+":"baseline"' <r.json | grep -v skipped | xargs; }
+  $ edit b.json "print('test/quiet' in b['scenarios'], 'swarm' in b['scenarios']); b['scenarios'].remove('test/disks')"
+  True True
+  $ omitted
+  disks:baseline
+  $ raftsim sweep test/churn --seeds 1..2 --portable --node ./toy.so --baseline b.json --update-baseline &>out; omitted
+  disks:baseline
+  $ edit b.json "b['version'] = 1; del b['scenarios']"; omitted
+  quiet:baseline
+  $ edit b.json "b['version'] = 2"; omitted
+  
+  $ edit b.json "b['version'] = 1"; check --update-baseline &>out; omitted
+  
 
 ## Updates at the same time lose no cause (all)
 

@@ -55,8 +55,10 @@ test('python_kit_shrinks', raftsim,
 )
 
 # Cases that build or take apart documents, or need a terminal.
-slow_scripts = ['check_history', 'data', 'debug', 'file_kinds', 'measure', 'odd_files']
+slow_scripts = ['accounts', 'check_history', 'data', 'debug', 'file_kinds', 'measure',
+  'odd_files']
 foreach name, folder : {
+  'accounts': source,
   'check_history': source,
   'data': nodes_folder,
   'debug': nodes_folder,

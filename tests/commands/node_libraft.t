@@ -86,3 +86,8 @@ With 0.22, node 3 has a snapshot due when one message brings it a change of memb
   PASSED
   $ python3 -c "import json; r = json.load(open('r.json')); print(0 < r['known_runs'] < r['runs'], any('continue_after' in f for f in r['findings']))"
   True True
+
+So does the one that release 1.1.0 shipped.
+
+  $ check --baseline ../tests/released/baselines/libraft-0.15.json; pick -o '^PASSED' <out
+  PASSED

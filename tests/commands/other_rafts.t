@@ -17,23 +17,29 @@ The shipped scenarios on Rafts other than the built-in one, and the key "other_r
 
   $ verdict transfer
   NOT TESTED: the scenario needs transfer, which this Raft lacks
+  [1]
   $ verdict single-server-2015
   NOT TESTED: the scenario needs the built-in library
+  [1]
   $ run transfer --json | pick -o '"verdict":"[a-z_]*"|"lacks":[^]]*]'
   "verdict":"not_tested"
   "lacks":["transfer"]
+  [1]
   $ run single-server-2015 --json | members needs_builtin
   "needs_builtin":true
+  [1]
   $ run ../scenarios/{first-election,single-server-2015}.json -q --junit report.xml | unnamed
   ../scenarios/single-server-2015.json: the scenario needs the built-in library
   1 of 2 scenarios as expected, 1 needs what this Raft lacks
   $ pick -o '<skipped[^>]*>' <report.xml
   <skipped message="the scenario needs the built-in library"/>
   $ run single-server-2015 --seeds 1..2 | tail -n 1 | unnamed
-  0 of 2 runs as expected, 2 need what this Raft lacks
+  UNDECIDED: no scenario could be tested
+  [1]
   $ raftsim sweep single-server-2015 --seeds 1..10 -j 1 --node $node --junit report.xml 2>/dev/null | pick -o '[0-9]+ of 10 .*|clean.*|/other_rafts.*'
   10 of 10 seeds safe, but NOT TESTED (1 to 10)
   /other_rafts/need (every seed): the scenario needs the built-in library, so only safety was checked
+  [1]
   $ grep -c '<skipped' report.xml
   1
   $ raftsim explain single-server-2015 --node $node | pick 'Only safety'
@@ -47,9 +53,9 @@ The shipped scenarios on Rafts other than the built-in one, and the key "other_r
 
   $ scenario '"expect": {"commits_at_least": 99999, "leader": "none"},
   >   "other_rafts": {"any_pace": true, "set": ["expect.leader=null"]}' >s.json
-  $ unmet() { run s.json "$@" --json | pick -o '"/expect/[a-z_]*"' | sort -u; }
+  $ unmet() { run s.json "$@" --json | pick -o '"unmet":[^]]*' | pick -o '"/expect/[a-z_]*"' | sort -u; }
   $ verdict s.json
-  AS EXPECTED
+  AS EXPECTED; 1 expectation not checked
   $ node=builtin unmet
   "/expect/commits_at_least"
   "/expect/leader"
@@ -86,8 +92,8 @@ Even at any pace, commands have to be committed.
   /other_rafts/set/1
   $ mistake '{"set": ["faults.7.at=1s"]}'
   raftsim: s.json: /other_rafts/set does not fit the scenario; 'raftsim check' with these values of --set says why
-  $ mistake '{"need": ["builtin"], "otherwise": "none"}' | pick -o 'none.json.*'
-  none.json: No such file or directory
+  $ mistake '{"need": ["builtin"], "otherwise": "none"}' | pick -o 'no shipped scenario.*'
+  no shipped scenario is named "none"
 
 ## An unmet need does not excuse a violation (all)
 

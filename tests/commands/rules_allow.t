@@ -33,22 +33,6 @@ The placeholder before the first entry may have any term in a message.
   $ broken test/churn
   nothing
 
-## A baseline of 1.1.0 accepts the harm of such a request, for which it has no rule (all)
-
-This baseline has counted no runs, so an entry that covers the cause gives `no_rate`.
-
-  $ change 's/log_term = raft->log\[last\].term/log_term = raft->term/'
-  $ judge() { # CHECK
-  >   echo '{"format": "raftsim baseline", "version": 1, "broken_rules": [], "runs": {}, "causes": [
-  >     {"headline": "h", "note": "", "identity": {"check": "'$1'"}, "checks": {"'$1'": {}}}]}' >b.json
-  >   raftsim sweep test/churn --seeds 1..1 --portable --node ./my.so --baseline b.json --json r.json >/dev/null 2>&1
-  >   members standing <r.json | sort -u
-  > }
-  $ judge leader_completeness.new_leader_lacks_entry
-  "standing":"no_rate"
-  $ judge log_matching.different_entry
-  "standing":"new"
-
 ## A follower may ignore candidates until its timer expires, also in a newer term (all)
 
   $ loyal='s/^    size_t log_capacity;/& bool hears;/; s/^        raft->leader = .*/& raft->hears = true;/

@@ -16,6 +16,20 @@ test('search_cheap', python,
   timeout: 1200,
 )
 
+search_excuses = [files('excuses.py'), raftsim]
+if libdw.found() and host_machine.cpu_family() == 'x86_64' and not sanitizes
+  test('search_excuses', python,
+    args: [search_excuses, '--only', 'c-votes-twice', '--old', 'stops,c-old-votes'],
+    suite: ['mutants', 'slower'],
+    timeout: 600,
+  )
+
+  test('search_all_excuses', python, args: search_excuses,
+    suite: ['mutants_long', 'long'],
+    timeout: 0,
+  )
+endif
+
 # Their damage is hidden in one node, and the required runs have to show it.
 hidden_defects = [
   'candidate-ignores-pre-vote',

@@ -6,6 +6,8 @@
 
 #include "sim/faults/asks.h"
 #include "tests/tools/verdict/plans.h"
+#include "tools/command/causes/baseline.h"
+#include "tools/command/causes/format_1.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/subcommands/test/screen.h"
 #include "tools/command/verdict/reasons.h"
@@ -227,8 +229,11 @@ Test(omissions, scripts_stand_in_for_quiet_runs_that_are_newer_than_a_baseline)
     expect_omission("quiet", TEST_NOT_OMITTED);
     expect_omission("absent-for-every-leader", OMITTED_FOR_COMPOSED);
 
-    target.has_baseline_of_1_1 = true;
+    struct baseline baseline = {.n_entries = 1};
+    format_1_add_scenarios(&baseline.scenarios);
+    target.baseline = &baseline;
     make_plan(target, NULL);
+    strvec_free(&baseline.scenarios);
     expect_untested("quiet", "the baseline is older than its runs; update it");
     expect_omission("late-replies", OMITTED_FOR_BASELINE);
     expect_omission("absent-for-every-leader", TEST_NOT_OMITTED);

@@ -10,9 +10,7 @@
 #include "sim/base/numbers.h"
 #include "sim/check/checks.h"
 #include "sim/check/survivable.h"
-#include "sim/explain/consequences.h"
-#include "sim/rules/rules.h"
-#include "tools/command/diagnosis/diagnosis.h"
+#include "tools/command/causes/format_1.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/statistics/rates.h"
 
@@ -27,8 +25,16 @@
 /* An entry is named as absent if that is less likely than this. */
 #define MIN_CHANCE_OF_ABSENCE 0.01
 
-static const struct baseline_check *
-find_check(const struct baseline_entry *entry, const struct finding *finding)
+bool baseline_predates(const struct baseline *baseline, const char *scenario)
+{
+    return !baseline->updates && baseline->n_entries > 0 &&
+           baseline->scenarios.count > 0 &&
+           !strvec_has(&baseline->scenarios, scenario);
+}
+
+const struct baseline_check *
+baseline_find_check(const struct baseline_entry *entry,
+                    const struct finding *finding)
 {
     for (size_t i = 0; i < entry->n_checks; i++) {
         if (strcmp(entry->checks[i].name,
@@ -39,159 +45,12 @@ find_check(const struct baseline_entry *entry, const struct finding *finding)
     return NULL;
 }
 
-/* Returns whether the check is more than a harmless breach, a missed
- * expectation or a risk. */
-static bool ends_runs(const struct baseline_entry *entry,
-                      const struct baseline_check *check)
+bool baseline_check_ends_runs(const struct baseline_entry *entry,
+                              const struct baseline_check *check)
 {
     return strcmp(check->name, entry->identity.parts[IDENTITY_RULE]) != 0 &&
            strcmp(check->name, "expectation") != 0 &&
            sim_survivable_mask(sim_check_named(check->name)) == 0;
-}
-
-/* --- entries of format 1 -------------------------------------------------- */
-
-bool baseline_check_has_runs(const struct baseline_check *check)
-{
-    for (size_t i = 0; i < check->runs.count; i++) {
-        if (check->runs.items[i].runs > 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-bool baseline_lacks_later_breaches(const struct baseline *baseline)
-{
-    for (size_t i = 0; i < baseline->n_entries; i++) {
-        const struct baseline_entry *entry = &baseline->entries[i];
-        for (size_t k = 0; entry->is_of_format_1 && k < entry->n_checks; k++) {
-            if (baseline_check_has_runs(&entry->checks[k]) &&
-                !ends_runs(entry, &entry->checks[k])) {
-                return true;
-            }
-        }
-    }
-    return baseline->version == 1;
-}
-
-static bool has_same_part(const struct identity *a, const struct identity *b,
-                          enum identity_part part)
-{
-    return strcmp(a->parts[part], b->parts[part]) == 0;
-}
-
-/* Such an entry has the comments of its statement, which may hide the rest. */
-static bool has_old_statement(const struct identity *known,
-                              const struct identity *own)
-{
-    struct identity bare = *known;
-    char *statement = bare.parts[IDENTITY_STATEMENT];
-    identity_remove_comments(
-        statement, strstr(known->parts[IDENTITY_CRASH], ".py") != NULL);
-    return has_same_part(known, &bare, IDENTITY_STATEMENT)
-               ? has_same_part(known, own, IDENTITY_STATEMENT)
-               : strstr(own->parts[IDENTITY_STATEMENT], statement) != NULL;
-}
-
-static bool is_alike_in_format_1(const struct identity *known,
-                                 const struct identity *own)
-{
-    /* Such an entry goes on with the function in which a hang was stopped. */
-    if (strcmp(own->parts[IDENTITY_CRASH], IDENTITY_HANG) == 0) {
-        return strncmp(known->parts[IDENTITY_CRASH], IDENTITY_HANG,
-                       strlen(IDENTITY_HANG)) == 0;
-    }
-    return has_same_part(known, own, IDENTITY_CRASH) &&
-           has_same_part(known, own, IDENTITY_RULE) &&
-           has_same_part(known, own, IDENTITY_STALL) &&
-           has_same_part(known, own, IDENTITY_CHECK) &&
-           has_same_part(known, own, IDENTITY_EXCHANGE) &&
-           has_old_statement(known, own);
-}
-
-/* Such an entry also counts the runs that have no guilty statement, as when a
- * node omits something. That is no excuse for a run that could not be traced.
- */
-static bool covers_in_format_1(const struct identity *known,
-                               const struct finding *finding)
-{
-    const struct identity *own = &finding->identity;
-    return is_alike_in_format_1(known, own) &&
-           (has_same_part(known, own, IDENTITY_FUNCTION) ||
-            (!identity_has(own, IDENTITY_FUNCTION) &&
-             !finding->example.diagnosis.is_untraced));
-}
-
-/* No rule about the position in a request existed for such an entry. It blames
- * the receiver for a wrong one, or no step at all. */
-static bool covers_wrong_position(const struct baseline_entry *entry,
-                                  const struct finding *finding)
-{
-    const struct sim_rule *rule =
-        sim_rule_named(finding->identity.parts[IDENTITY_RULE]);
-    const struct sim_rule *former =
-        sim_rule_named(entry->identity.parts[IDENTITY_RULE]);
-    if (rule == NULL || !rule->checks_position ||
-        identity_has(&entry->identity, IDENTITY_CRASH)) {
-        return false;
-    }
-    return (former == NULL || former->trusts_position) &&
-           (finding->result == TEST_DEVIATES ||
-            find_check(entry, finding) != NULL);
-}
-
-/* Such an entry stands for every harm of its cause, unless it has none. */
-static bool has_any_check(const struct baseline_entry *entry)
-{
-    for (size_t i = 0; entry->is_of_format_1 && i < entry->n_checks; i++) {
-        if (ends_runs(entry, &entry->checks[i])) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Such an entry may blame a breach that cannot lead to its check. It then
- * stands for the true cause of that check. */
-static bool blames_unrelated_rule(const struct baseline_entry *entry,
-                                  const struct finding *finding)
-{
-    const struct sim_rule *rule =
-        sim_rule_named(entry->identity.parts[IDENTITY_RULE]);
-    enum sim_check check = sim_check_named(finding->id.check);
-    return entry->is_of_format_1 && rule != NULL && check != SIM_CHECK_COUNT &&
-           find_check(entry, finding) != NULL &&
-           sim_check_property(check) != SIM_CONTRACT &&
-           !sim_why_can_lead_to(rule, sim_check_property(check));
-}
-
-/* Returns whether such an entry has this kind of stall, with another request.
- * That has always been accepted in a single run. */
-static bool has_like_stall(const struct baseline *baseline,
-                           const struct identity *own)
-{
-    for (size_t i = 0; i < baseline->n_entries; i++) {
-        const struct baseline_entry *entry = &baseline->entries[i];
-        if (entry->is_of_format_1 && identity_has(own, IDENTITY_STALL) &&
-            !identity_has(own, IDENTITY_FUNCTION) &&
-            has_same_part(&entry->identity, own, IDENTITY_STALL)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static uint64_t count_runs_of(const struct findings *findings,
-                              const struct identity *identity)
-{
-    uint64_t runs = 0;
-    for (size_t i = 0; i < findings->count; i++) {
-        if (identity_compare(&findings->items[i].identity, identity) == 0) {
-            runs += finding_runs(&findings->items[i]);
-        }
-    }
-    return runs;
 }
 
 /* --- a single finding ----------------------------------------------------- */
@@ -199,24 +58,27 @@ static uint64_t count_runs_of(const struct findings *findings,
 bool baseline_covers(const struct baseline_entry *entry,
                      const struct finding *finding)
 {
-    if (blames_unrelated_rule(entry, finding)) {
+    if (identity_compare(&entry->identity, &finding->former_identity) == 0) {
         return true;
     }
-    if (entry->is_of_format_1) {
-        return covers_in_format_1(&entry->identity, finding) ||
-               covers_wrong_position(entry, finding);
-    }
-    return identity_compare(&entry->identity, &finding->identity) == 0 ||
-           identity_compare(&entry->identity, &finding->former_identity) == 0;
+    return entry->is_of_format_1
+               ? format_1_names(entry, finding)
+               : identity_compare(&entry->identity, &finding->identity) == 0;
 }
 
 struct identity baseline_former_identity(const struct baseline *baseline,
-                                         const struct identity *identity)
+                                         const struct finding *finding)
 {
+    if (baseline_find(baseline, &finding->identity) != NULL) {
+        return (struct identity){0};
+    }
     for (size_t i = 0; i < baseline->n_entries; i++) {
         const struct baseline_entry *entry = &baseline->entries[i];
-        if (identity_compare(&entry->present_identity, identity) == 0 &&
-            baseline_find(baseline, identity) == NULL) {
+        bool has_shown = entry->is_of_format_1
+                             ? format_1_has_shown(entry, finding)
+                             : identity_compare(&entry->present_identity,
+                                                &finding->identity) == 0;
+        if (has_shown) {
             return entry->identity;
         }
     }
@@ -231,7 +93,8 @@ static const struct baseline_entry *entry_of(const struct baseline *baseline,
         const struct baseline_entry *entry = &baseline->entries[i];
         if (baseline_covers(entry, finding) &&
             (finding->result == TEST_DEVIATES ||
-             find_check(entry, finding) != NULL || has_any_check(entry))) {
+             baseline_find_check(entry, finding) != NULL ||
+             format_1_has_any_check(entry))) {
             return entry;
         }
     }
@@ -241,13 +104,17 @@ static const struct baseline_entry *entry_of(const struct baseline *baseline,
 enum finding_standing baseline_standing(const struct baseline *baseline,
                                         const struct finding *finding)
 {
-    if (entry_of(baseline, finding) != NULL ||
-        has_like_stall(baseline, &finding->identity)) {
+    if (entry_of(baseline, finding) != NULL) {
         return STANDING_KNOWN;
     }
     for (size_t i = 0; i < baseline->n_entries; i++) {
         if (baseline_covers(&baseline->entries[i], finding)) {
             return STANDING_NEW_HARM;
+        }
+    }
+    for (size_t i = 0; i < baseline->n_entries; i++) {
+        if (format_1_may_mean(&baseline->entries[i], finding)) {
+            return STANDING_UNCONFIRMED;
         }
     }
     return STANDING_NEW;
@@ -266,7 +133,8 @@ static uint64_t count_finished_before(const struct baseline *baseline,
         const struct baseline_entry *entry = &baseline->entries[i];
         for (size_t k = 0; k < entry->n_checks; k++) {
             uint64_t hits = baseline_runs_of(&entry->checks[k].runs, topic);
-            if (hits > 0 && ends_runs(entry, &entry->checks[k])) {
+            if (hits > 0 &&
+                baseline_check_ends_runs(entry, &entry->checks[k])) {
                 runs -= sim_min(runs, hits);
             }
         }
@@ -297,14 +165,11 @@ static struct rates_stratum *count_finished(const struct baseline *baseline,
     return strata;
 }
 
-/* Format 1 has counted most runs of a rule under the first of its functions. */
 static bool shares_rate(const struct baseline_entry *entry,
                         const struct finding *finding)
 {
-    return entry->is_of_format_1
-               ? is_alike_in_format_1(&entry->identity, &finding->identity) ||
-                     blames_unrelated_rule(entry, finding)
-               : baseline_covers(entry, finding);
+    return baseline_covers(entry, finding) ||
+           format_1_shares_rate(entry, finding);
 }
 
 static void add_old_hits(struct rates_stratum *strata,
@@ -341,16 +206,12 @@ enum finding_standing baseline_judge_rate(const struct baseline *baseline,
                                           struct finding *finding)
 {
     const struct baseline_entry *entry = entry_of(baseline, finding);
-    if (entry == NULL) {
-        assert(has_like_stall(baseline, &finding->identity));
-        return count_runs_of(findings, &finding->identity) > 1 ? STANDING_NEW
-                                                               : STANDING_KNOWN;
-    }
+    assert(entry != NULL);
 
     struct rates_stratum *strata = count_finished(baseline, findings, topics);
     for (size_t i = 0; i < baseline->n_entries; i++) {
         const struct baseline_check *check =
-            find_check(&baseline->entries[i], finding);
+            baseline_find_check(&baseline->entries[i], finding);
         if (check != NULL && shares_rate(&baseline->entries[i], finding)) {
             add_old_hits(strata, topics, check);
         }

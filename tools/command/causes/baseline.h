@@ -29,11 +29,9 @@ struct baseline_entry {
     struct baseline_check *checks;
     size_t n_checks, checks_capacity;
     struct stored_run run;
-    /* Its identity has fewer parts, so it covers more, until an update replaces
-     * it. */
-    bool is_of_format_1;
-    /* What `run` has shown in this build, if it has repeated. Not in the file.
-     */
+    bool is_of_format_1; /* See format_1.h. */
+    /* What its own run has shown in this build, if that has repeated. It is not
+     * in the file. */
     struct identity present_identity;
 };
 
@@ -45,6 +43,9 @@ struct baseline {
     char *schema;              /* The user's "$schema", or NULL. */
     struct baseline_runs runs; /* All runs of each topic's last update. */
     struct strvec broken_rules;
+    /* Those that a test had at its last update, as "test/churn". It is empty if
+     * only sweeps have updated the file. */
+    struct strvec scenarios;
     struct baseline_entry *entries;
     size_t n_entries, capacity;
 };
@@ -88,24 +89,33 @@ void baseline_clear(struct baseline *baseline);
 
 /* --- what it accepts (baseline.c) ----------------------------------------- */
 
-/* Returns whether it has runs of any topic. */
-bool baseline_check_has_runs(const struct baseline_check *check);
+/* Returns whether a test leaves the scenario out, because it is newer than the
+ * known causes. It would show them in other ways, and so fail a Raft that has
+ * not changed. */
+bool baseline_predates(const struct baseline *baseline, const char *scenario);
 
-/* Returns whether it may lack the later breaches in some runs, of which format
- * 1 has only the first for each check. */
-bool baseline_lacks_later_breaches(const struct baseline *baseline);
+/* Returns the entry's counts for the check that the finding fails, or NULL. */
+const struct baseline_check *
+baseline_find_check(const struct baseline_entry *entry,
+                    const struct finding *finding);
+
+/* Returns whether the check is more than a harmless breach, a missed
+ * expectation or a risk. */
+bool baseline_check_ends_runs(const struct baseline_entry *entry,
+                              const struct baseline_check *check);
 
 /* Returns whether the entry is about the finding's cause, whatever its check.
  */
 bool baseline_covers(const struct baseline_entry *entry,
                      const struct finding *finding);
 
-/* Returns the identity of the entry that has been renamed to this one, or else
- * an empty one. */
+/* Returns the identity of the entry whose own run now has the finding's cause,
+ * or else an empty one. */
 struct identity baseline_former_identity(const struct baseline *baseline,
-                                         const struct identity *identity);
+                                         const struct finding *finding);
 
-/* Returns STANDING_KNOWN, STANDING_NEW or STANDING_NEW_HARM. */
+/* Returns STANDING_KNOWN, STANDING_UNCONFIRMED, STANDING_NEW or
+ * STANDING_NEW_HARM. */
 enum finding_standing baseline_standing(const struct baseline *baseline,
                                         const struct finding *finding);
 
@@ -124,9 +134,10 @@ void baseline_remark(const struct baseline *baseline, struct findings *findings,
 /* --- its update (baseline_update.c) --------------------------------------- */
 
 /* Reads the file again, adds the findings and writes it, under a lock. A new
- * entry gets its example's `repro_command`. Returns false after printing why
- * not. */
+ * entry gets its example's `repro_command`. `scenarios` are those of a test,
+ * and NULL for a sweep. Returns false after printing why not. */
 bool baseline_update(struct baseline *baseline, const struct findings *findings,
-                     const struct topic_list *topics);
+                     const struct topic_list *topics,
+                     const struct strvec *scenarios);
 
 #endif

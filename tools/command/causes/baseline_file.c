@@ -13,6 +13,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "tools/command/causes/baseline.h"
+#include "tools/command/causes/format_1.h"
 #include "tools/command/cli/atomic_file.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"
@@ -20,7 +21,7 @@
 #include "tools/command/cli/output.h"
 
 #define FORMAT "raftsim baseline"
-#define FORMAT_VERSION 2u
+#define FORMAT_VERSION 3u
 
 const struct option_row baseline_rows[] = {
     {.name = "baseline",
@@ -133,6 +134,7 @@ void baseline_clear(struct baseline *baseline)
     free(baseline->entries);
     free(baseline->schema);
     strvec_free(&baseline->broken_rules);
+    strvec_free(&baseline->scenarios);
 }
 
 /* --- reading -------------------------------------------------------------- */
@@ -151,6 +153,7 @@ static const struct member file_members[] = {
     {"causes", cJSON_IsArray, "a list", true},
     {"broken_rules", cJSON_IsArray, "a list", true},
     {"runs", cJSON_IsObject, "an object", true},
+    {"scenarios", cJSON_IsArray, "a list", false},
     {0},
 };
 
@@ -291,6 +294,32 @@ static bool read_entry(struct baseline *baseline, const cJSON *object)
     return true;
 }
 
+static bool read_names(const struct baseline *baseline, const cJSON *object,
+                       const char *key, struct strvec *names)
+{
+    JSON_FOR_EACH (item, json_member(object, key)) {
+        if (!cJSON_IsString(item)) {
+            return refuse(baseline, "", key, "expected a list of strings");
+        }
+        strvec_add(names, "%s", item->valuestring);
+    }
+    return true;
+}
+
+/* The formats before the third do not list the scenarios of their release. */
+static void supply_scenarios(struct baseline *baseline)
+{
+    static const char *const added_in_format_2[] = {
+        "test/late-replies", "test/learner-returns", "test/quiet",
+        "test/refused-requests", NULL};
+    if (baseline->version <= 2) {
+        format_1_add_scenarios(&baseline->scenarios);
+    }
+    if (baseline->version == 2) {
+        strvec_add_words(&baseline->scenarios, added_in_format_2);
+    }
+}
+
 static bool read_file(struct baseline *baseline, const cJSON *object)
 {
     if (strcmp(json_text_or_empty(object, "format"), FORMAT) != 0) {
@@ -313,12 +342,13 @@ static bool read_file(struct baseline *baseline, const cJSON *object)
 
     const char *schema = json_text(object, "$schema");
     baseline->schema = schema != NULL ? sim_strdup(schema) : NULL;
-    JSON_FOR_EACH (item, json_member(object, "broken_rules")) {
-        if (!cJSON_IsString(item)) {
-            return refuse(baseline, "", "broken_rules",
-                          "expected a list of strings");
-        }
-        strvec_add(&baseline->broken_rules, "%s", item->valuestring);
+    if (!read_names(baseline, object, "broken_rules",
+                    &baseline->broken_rules) ||
+        !read_names(baseline, object, "scenarios", &baseline->scenarios)) {
+        return false;
+    }
+    if (baseline->scenarios.count == 0) {
+        supply_scenarios(baseline);
     }
     JSON_FOR_EACH (item, json_member(object, "causes")) {
         if (!read_entry(baseline, item)) {
@@ -419,6 +449,7 @@ bool baseline_write(struct baseline *baseline)
     sim_sort(baseline->entries, baseline->n_entries, sizeof *baseline->entries,
              compare_entries);
     strvec_sort(&baseline->broken_rules);
+    strvec_sort(&baseline->scenarios);
 
     struct sim_json_writer *json = &(struct sim_json_writer){.text = NULL};
     sim_json_open_object(json, NULL);
@@ -432,6 +463,9 @@ bool baseline_write(struct baseline *baseline)
     sim_json_close_list(json);
     json_put_strings(json, "broken_rules", &baseline->broken_rules);
     put_runs(json, "runs", &baseline->runs);
+    if (baseline->scenarios.count > 0) {
+        json_put_strings(json, "scenarios", &baseline->scenarios);
+    }
     sim_json_close_object(json);
 
     bool good =

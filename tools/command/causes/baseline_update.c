@@ -13,6 +13,8 @@
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "tools/command/causes/baseline.h"
+#include "tools/command/causes/format_1.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/failed_run.h"
 #include "tools/command/failure/failure.h"
@@ -79,31 +81,25 @@ static bool add_entry(struct baseline *baseline, size_t n_old,
     return is_new;
 }
 
-/* An entry of format 1 gives way only to one with its own function, and only
- * once all of its runs have been counted anew. */
+/* An entry gives way to those that have its cause under another identity. */
 static bool is_replaced(const struct baseline_entry *entry,
                         const struct findings *findings)
 {
-    for (size_t i = 0; entry->is_of_format_1 && i < entry->n_checks; i++) {
-        if (baseline_check_has_runs(&entry->checks[i])) {
-            return false;
-        }
+    if (format_1_has_runs(entry)) {
+        return false;
     }
 
     bool has_heir = false;
     for (size_t i = 0; i < findings->count; i++) {
         const struct finding *finding = &findings->items[i];
-        const struct identity *own = &finding->identity;
         if (!finding->may_be_old || !baseline_covers(entry, finding)) {
             continue;
         }
         if (!entry->is_of_format_1 &&
-            identity_compare(&entry->identity, own) == 0) {
+            identity_compare(&entry->identity, &finding->identity) == 0) {
             return false;
         }
-        has_heir |= identity_has(own, IDENTITY_CRASH) ||
-                    identity_has(own, IDENTITY_FUNCTION) ==
-                        identity_has(&entry->identity, IDENTITY_FUNCTION);
+        has_heir = true;
     }
     return has_heir;
 }
@@ -224,7 +220,8 @@ static bool reload(struct baseline *baseline)
 }
 
 bool baseline_update(struct baseline *baseline, const struct findings *findings,
-                     const struct topic_list *topics)
+                     const struct topic_list *topics,
+                     const struct strvec *scenarios)
 {
     int lock = lock_folder(baseline->path);
     size_t n_new = 0;
@@ -233,6 +230,10 @@ bool baseline_update(struct baseline *baseline, const struct findings *findings,
         n_new = add_entries(baseline, findings);
         recount(baseline, findings, topics);
         remove_replaced(baseline, findings);
+        if (scenarios != NULL) {
+            strvec_free(&baseline->scenarios);
+            strvec_add_all(&baseline->scenarios, scenarios);
+        }
         good = baseline_write(baseline);
     }
     if (lock >= 0) {

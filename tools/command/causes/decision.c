@@ -3,7 +3,7 @@
 #include <assert.h>
 #include <stddef.h>
 
-#include "sim/rules/rules.h"
+#include "tools/command/causes/format_1.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/failure/failed_run.h"
 #include "tools/command/failure/failure.h"
@@ -66,16 +66,9 @@ static void set_standing(struct finding *finding,
     if (finding->may_be_old) {
         finding->is_allowed = finding_is_known(finding);
     }
-    finding->fails =
-        counts && !finding->is_allowed && standing != STANDING_OPEN;
-}
-
-/* Returns whether the baseline was written before the rule existed. */
-static bool predates_rule(const struct criteria *criteria, const char *name)
-{
-    const struct sim_rule *rule = sim_rule_named(name);
-    return has_baseline(criteria) && criteria->baseline->version == 1 &&
-           rule != NULL && rule->checks_position;
+    finding->fails = counts && !finding->is_allowed &&
+                     standing != STANDING_OPEN &&
+                     standing != STANDING_UNCONFIRMED;
 }
 
 void decision_judge(const struct findings *findings, struct finding *finding,
@@ -92,13 +85,17 @@ void decision_judge(const struct findings *findings, struct finding *finding,
     for (size_t i = 0; i < finding->broken_rules.count; i++) {
         const char *rule = finding->broken_rules.items[i];
         if (!is_identical && !criteria->accepts_all &&
-            !strvec_has(old_rules, rule) && !predates_rule(criteria, rule)) {
+            !strvec_has(old_rules, rule) &&
+            !(has_baseline(criteria) &&
+              format_1_predates_rule(criteria->baseline, rule))) {
             strvec_add(&finding->new_rules, "%s", rule);
         }
     }
 
     /* A diagnosis can blame an old breach for the harm of a new one. */
-    if (finding_is_known(finding) && finding->new_rules.count > 0) {
+    if ((finding_is_known(finding) ||
+         finding->standing == STANDING_UNCONFIRMED) &&
+        finding->new_rules.count > 0) {
         set_standing(finding, STANDING_NEW_RULE, criteria);
     }
     finding->is_old_deviation =
@@ -193,7 +190,13 @@ struct decision decision_make(struct findings *findings,
                               const struct criteria *criteria)
 {
     struct decision decision = {.result = DECISION_PASSED};
+    const struct run_account *account = &criteria->runs;
+    uint64_t made = count_runs(topics);
+    assert(account->asked == 0 || account->asked == made + account->not_made);
+    assert(account->untested <= made);
+
     uint64_t ended_runs = 0;
+    uint64_t waived_runs = 0;
     bool has_stopped_run = false;
     for (size_t i = 0; i < findings->count; i++) {
         struct finding *finding = &findings->items[i];
@@ -207,16 +210,22 @@ struct decision decision_make(struct findings *findings,
         uint64_t ended = count_ended_runs(finding, topics);
         ended_runs += ended;
         decision.known_runs += finding_is_known(finding) ? ended : 0;
+        waived_runs +=
+            finding->is_allowed && !finding_is_known(finding) ? ended : 0;
         decision.failed_runs += finding->fails ? finding_runs(finding) : 0;
         decision.has_open |= finding->standing == STANDING_OPEN;
+        decision.has_unconfirmed |= finding->standing == STANDING_UNCONFIRMED;
         has_stopped_run |=
             finding->result == TEST_UNDECIDED && !finding->is_allowed;
     }
 
     /* A single node sends no message, so its run shows next to nothing. */
-    decision.is_all_known =
-        !criteria->is_shard && decision.known_runs > 0 &&
-        ended_runs + findings->single_node_runs >= count_runs(topics);
+    bool is_all_ended =
+        !criteria->is_shard &&
+        ended_runs + findings->single_node_runs + account->untested >= made;
+    decision.is_all_known = is_all_ended && decision.known_runs > 0;
+    decision.is_all_waived = is_all_ended && waived_runs > 0;
+    decision.is_all_untested = made > 0 && account->untested == made;
 
     decision.exit_code = code_of_failures(findings, criteria);
     if (decision.exit_code != EXIT_AS_EXPECTED) {
@@ -255,8 +264,19 @@ const char *decision_doubt(const struct decision *decision)
         return "A run has failed, and the command ended before it could tell "
                "whether that failure is old.";
     }
-    return decision->is_all_known
-               ? "No run with several nodes got past the known causes, so none "
-                 "was tested to its end. Fix the most frequent cause first."
-               : NULL;
+    if (decision->has_unconfirmed) {
+        return "A failure may be new, or may belong to one of the baseline's "
+               "entries of format 1. To find out, run this command with "
+               "--update-baseline on the code that the baseline was made for, "
+               "and then try again.";
+    }
+    if (decision->is_all_known) {
+        return "No run with several nodes got past the known causes, so none "
+               "was tested to its end. Fix the most frequent cause first.";
+    }
+    if (decision->is_all_waived) {
+        return "No run with several nodes got past the checks that --allow "
+               "waives, so none was tested to its end.";
+    }
+    return decision->is_all_untested ? "No scenario could be tested." : NULL;
 }

@@ -10,9 +10,17 @@
 #include "tools/command/causes/findings.h"
 #include "tools/command/cli/command.h"
 
+/* Each run that was asked for is among those of the topics, or was not made. */
+struct run_account {
+    uint64_t asked;    /* It is 0 if no number of runs was asked for. */
+    uint64_t not_made; /* The result names these. */
+    uint64_t untested; /* Made, but the Raft lacks what their scenario needs. */
+};
+
 /* All that a decision depends on besides the runs. */
 struct criteria {
     const struct baseline *baseline; /* NULL, or without a `path`, for none. */
+    struct run_account runs;
     bool
         is_sweep; /* Any missed expectation fails, and the highest code wins. */
     bool rules_fail; /* In a test, a rule that is broken without harm fails. */
@@ -34,9 +42,12 @@ struct decision {
     enum exit_code exit_code; /* It is 0 exactly if the result is a pass. */
     uint64_t failed_runs;     /* Of the findings that fail. */
     uint64_t known_runs; /* Those, without attacks, that an old cause ended. */
-    /* Either of these prevents a pass. */
-    bool is_all_known; /* No run with several nodes got past an old cause. */
-    bool has_open;     /* It is not known whether some failure is old. */
+    /* Each of these prevents a pass. */
+    bool is_all_known;    /* No run with several nodes got past an old cause. */
+    bool is_all_waived;   /* The same, with the checks that --allow waives. */
+    bool is_all_untested; /* The Raft lacks what each scenario needs. */
+    bool has_open;        /* It is not known whether some failure is old. */
+    bool has_unconfirmed; /* Only an update of the baseline can tell that. */
 };
 
 /* Returns the verdict, and sets the judgement in each finding. It reads neither
@@ -55,8 +66,7 @@ void decision_judge(const struct findings *findings, struct finding *finding,
 struct test_label decision_label(const struct decision *decision,
                                  bool is_shard);
 
-/* Returns the sentences on `is_all_known` or `has_open`; NULL without either.
- */
+/* Returns the sentences on the flag that prevents a pass, or NULL. */
 const char *decision_doubt(const struct decision *decision);
 
 #endif

@@ -38,6 +38,15 @@ enum test_result test_result_of(const struct failure *failure)
                                                          : TEST_UNSAFE;
 }
 
+void finding_note_broken_rules(struct finding *finding)
+{
+    const struct failed_run *run = &finding->example.run;
+    for (uint32_t i = 0; i < run->n_rule_violations; i++) {
+        strvec_add(&finding->broken_rules, "%s", run->rule_violations[i].rule);
+    }
+    strvec_sort(&finding->broken_rules);
+}
+
 bool finding_is_known(const struct finding *finding)
 {
     return finding->standing == STANDING_KNOWN ||
@@ -188,7 +197,7 @@ void finding_example_free(struct finding_example *example)
     free(example->page);
 }
 
-static void free_finding(struct finding *finding)
+void finding_free(struct finding *finding)
 {
     free(finding->runs);
     free(finding->follow_up.harm);
@@ -230,6 +239,7 @@ static bool has_same_evidence(const struct finding *a, const struct finding *b)
     const struct failed_run *first = &a->example.run;
     const struct failed_run *second = &b->example.run;
     return identity_compare(&a->identity, &b->identity) == 0 &&
+           identity_compare(&a->former_identity, &b->former_identity) == 0 &&
            strvec_equal(&a->broken_rules, &b->broken_rules) &&
            a->example.diagnosis.is_untraced ==
                b->example.diagnosis.is_untraced &&
@@ -293,7 +303,7 @@ static void join(struct finding *there, struct finding *finding)
         there->example = finding->example;
     }
     finding->example = other;
-    free_finding(finding);
+    finding_free(finding);
 }
 
 void findings_add(struct findings *findings, struct finding finding)
@@ -384,7 +394,7 @@ uint64_t findings_known_runs(const struct findings *findings, uint32_t topic)
 void findings_clear(struct findings *findings)
 {
     for (size_t i = 0; i < findings->count; i++) {
-        free_finding(&findings->items[i]);
+        finding_free(&findings->items[i]);
     }
     free(findings->items);
     other_build_clear(&findings->other);

@@ -86,15 +86,16 @@ struct test_follow_up {
 
 /* Whether a finding is old. Only KNOWN and OLD are accepted. */
 enum finding_standing {
-    STANDING_NONE,     /* There is nothing to compare it with, or no need. */
-    STANDING_KNOWN,    /* The baseline has it. */
-    STANDING_OLD,      /* The other build has it. */
-    STANDING_NEW,      /* Neither has its cause. */
-    STANDING_NEW_RULE, /* Its runs break a rule that was kept before. */
-    STANDING_NEW_HARM, /* Its cause did not fail this check before. */
-    STANDING_RISEN,    /* Its rate has risen beyond chance. */
-    STANDING_NO_RATE,  /* It is ambiguous, and has no rate to compare. */
-    STANDING_OPEN,     /* The runs that would tell have not been made. */
+    STANDING_NONE,        /* There is nothing to compare it with, or no need. */
+    STANDING_KNOWN,       /* The baseline has it. */
+    STANDING_OLD,         /* The other build has it. */
+    STANDING_NEW,         /* Neither has its cause. */
+    STANDING_NEW_RULE,    /* Its runs break a rule that was kept before. */
+    STANDING_NEW_HARM,    /* Its cause did not fail this check before. */
+    STANDING_RISEN,       /* Its rate has risen beyond chance. */
+    STANDING_NO_RATE,     /* It is ambiguous, and has no rate to compare. */
+    STANDING_OPEN,        /* The runs that would tell have not been made. */
+    STANDING_UNCONFIRMED, /* An entry of format 1 may stand for it. */
 };
 
 /* The evidence on a finding whose runs are not identical in the other build. */
@@ -126,7 +127,8 @@ struct finding {
     /* The rules that each run broke, sorted. Without `may_be_old`, it has those
      * that any of them broke. */
     struct strvec broken_rules;
-    struct identity former_identity; /* In the baseline, if it was renamed. */
+    /* That of the baseline's entry whose own run now has this cause. */
+    struct identity former_identity;
     struct identity
         nearest; /* An old cause that differs at most in its place. */
     struct finding_in_other other;
@@ -177,6 +179,9 @@ struct finding finding_of_run(const struct failed_run *run,
                               const char *scenario, uint32_t topic,
                               uint32_t n_topics);
 
+/* Sets `broken_rules` from the finding's run. */
+void finding_note_broken_rules(struct finding *finding);
+
 /* Returns whether the finding is accepted as old. */
 bool finding_is_known(const struct finding *finding);
 
@@ -203,6 +208,8 @@ struct stored_run stored_run_copy(const struct stored_run *run);
 void stored_run_free(struct stored_run *run);
 
 void finding_example_free(struct finding_example *example);
+
+void finding_free(struct finding *finding);
 
 /* --- a list --------------------------------------------------------------- */
 

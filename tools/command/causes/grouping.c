@@ -61,11 +61,11 @@ static const struct finding *best_of(const struct findings *findings,
 static struct identity shown_identity(const struct findings *findings,
                                       const struct finding *finding)
 {
-    const struct identity own = identity_of_format_1(&finding->identity);
+    const struct identity own = identity_coarse(&finding->identity);
     for (size_t i = 0;
          i < findings->count && !identity_has(&own, IDENTITY_FUNCTION); i++) {
         const struct finding *other = &findings->items[i];
-        const struct identity known = identity_of_format_1(&other->identity);
+        const struct identity known = identity_coarse(&other->identity);
         if (other->is_allowed == finding->is_allowed &&
             identity_has(&known, IDENTITY_FUNCTION) &&
             identity_is_alike(&own, &known)) {

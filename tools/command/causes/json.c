@@ -69,10 +69,15 @@ static const struct field other_fields[] = {
 };
 
 static const char *const standing_names[] = {
-    [STANDING_KNOWN] = "known",       [STANDING_OLD] = "old",
-    [STANDING_NEW] = "new",           [STANDING_NEW_RULE] = "new_rule",
-    [STANDING_NEW_HARM] = "new_harm", [STANDING_RISEN] = "risen",
-    [STANDING_NO_RATE] = "no_rate",   [STANDING_OPEN] = "open",
+    [STANDING_KNOWN] = "known",
+    [STANDING_OLD] = "old",
+    [STANDING_NEW] = "new",
+    [STANDING_NEW_RULE] = "new_rule",
+    [STANDING_NEW_HARM] = "new_harm",
+    [STANDING_RISEN] = "risen",
+    [STANDING_NO_RATE] = "no_rate",
+    [STANDING_OPEN] = "open",
+    [STANDING_UNCONFIRMED] = "unconfirmed",
 };
 
 static const char *const comparison_names[COMPARISONS] = {

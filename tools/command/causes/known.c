@@ -7,11 +7,12 @@
 #include "tools/command/failure/failure.h"
 
 bool known_apply(struct baseline *baseline, struct findings *findings,
-                 const struct topic_list *topics, enum known_extent extent)
+                 const struct topic_list *topics,
+                 const struct strvec *scenarios, enum known_extent extent)
 {
     bool good = true;
     if (baseline->updates && extent == KNOWN_OF_ALL) {
-        good = baseline_update(baseline, findings, topics);
+        good = baseline_update(baseline, findings, topics, scenarios);
     } else if (baseline->updates) {
         complain("%s was not updated, because runs are missing",
                  baseline->path);
@@ -102,6 +103,12 @@ void known_add_standing(struct sim_text *text, const struct finding *finding)
     case STANDING_OLD:
     case STANDING_OPEN:
         break;
+    case STANDING_UNCONFIRMED:
+        sim_text_add(text,
+                     "%sThe baseline does not name this cause, but an entry of "
+                     "format 1 may stand for it.",
+                     text->size > 0 ? " " : "");
+        break;
     case STANDING_NEW:
         add_why_new(&reason, finding);
         break;
@@ -166,6 +173,13 @@ static void add_list_note(struct strvec *notes, const char *before,
     strvec_free(names);
 }
 
+static bool is_renamed(const struct finding *finding)
+{
+    return identity_has(&finding->former_identity, IDENTITY_FUNCTION) &&
+           identity_has(&finding->identity, IDENTITY_FUNCTION) &&
+           identity_is_alike(&finding->former_identity, &finding->identity);
+}
+
 struct strvec known_notes(const struct findings *findings)
 {
     struct strvec notes = {0};
@@ -192,7 +206,7 @@ struct strvec known_notes(const struct findings *findings)
             finding->example.run.examined.comparison != COMPARISON_IDENTICAL) {
             add_once(&untraced, finding->id.what);
         }
-        if (!identity_is_empty(&finding->former_identity)) {
+        if (is_renamed(finding)) {
             add_once(&renamed, finding->identity.parts[IDENTITY_FUNCTION]);
         }
     }
@@ -263,7 +277,7 @@ void known_set_location(struct junit_case *one, const struct finding *finding)
 void known_add_case(struct junit_suite *suite, const struct finding *cause)
 {
     bool is_known = finding_is_known(cause);
-    const struct identity shown = identity_of_format_1(&cause->identity);
+    const struct identity shown = identity_coarse(&cause->identity);
     char *identity = identity_describe(&shown);
     char *name = sim_format("%scause: %s", is_known ? "known " : "", identity);
     struct junit_case one = {.name = name};

@@ -16,10 +16,11 @@ enum known_extent {
 };
 
 /* Updates the baseline if that was asked for, and adds its remarks to the
- * findings. Returns false, after printing why, if the file cannot be written.
- */
+ * findings. `scenarios` are those of a test, and NULL for a sweep. Returns
+ * false, after printing why, if the file cannot be written. */
 bool known_apply(struct baseline *baseline, struct findings *findings,
-                 const struct topic_list *topics, enum known_extent extent);
+                 const struct topic_list *topics,
+                 const struct strvec *scenarios, enum known_extent extent);
 
 /* Appends why a finding is not accepted, unless a baseline has nothing like it.
  */

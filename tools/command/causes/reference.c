@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "tools/command/causes/format_1.h"
+#include "tools/command/causes/other_files.h"
 #include "tools/command/cli/option_types.h"
 #include "tools/command/cli/scratch.h"
 #include "tools/command/cli/terminal.h"
@@ -135,7 +137,10 @@ bool reference_begin(struct reference *reference, const struct tracer *tracer,
 {
     if (reference->examiner.against != NULL) {
         findings->other.node = sim_strdup(reference->examiner.against);
+        reference->has_checked_files = other_files_warn_if_same(
+            run_request_node(tracer->request), reference->examiner.against);
     }
+    format_1_repeat_entries(&reference->baseline, tracer, &reference->examiner);
     return recheck_entries(reference, tracer);
 }
 
@@ -150,7 +155,7 @@ void reference_prepare(const struct reference *reference,
         item->request.identify = true;
         item->request.keep_going = true;
         item->request.by_message =
-            baseline->updates || !baseline_lacks_later_breaches(baseline);
+            baseline->updates || !format_1_lacks_later_breaches(baseline);
         item->request.failures = NULL; /* Old ones are not saved. */
     }
 }
@@ -183,8 +188,7 @@ void reference_note_run(struct reference *reference, struct findings *findings,
                         const struct plan_item *item,
                         const struct outcome *outcome)
 {
-    if (reference_is_given(reference) && outcome->nodes == 1 &&
-        !outcome_ends_early(outcome)) {
+    if (outcome->nodes == 1 && !outcome_ends_early(outcome)) {
         findings->single_node_runs++;
     }
     if (reference->examiner.against == NULL) {
@@ -207,15 +211,12 @@ void reference_describe(const struct reference *reference,
     if (!reference_is_given(reference) || finding->is_allowed) {
         return;
     }
-    for (uint32_t i = 0; i < run->n_rule_violations; i++) {
-        strvec_add(&finding->broken_rules, "%s", run->rule_violations[i].rule);
-    }
-    strvec_sort(&finding->broken_rules);
+    finding_note_broken_rules(finding);
 
     finding->may_be_old = would_fail(reference, &finding->id);
     if (finding->may_be_old) {
         finding->former_identity =
-            baseline_former_identity(&reference->baseline, &finding->identity);
+            baseline_former_identity(&reference->baseline, finding);
     }
     if (finding->may_be_old &&
         run->examined.comparison > COMPARISON_IDENTICAL) {
@@ -255,11 +256,82 @@ static bool store_run(const struct tracer *tracer, struct finding *finding)
     return stored->scenario != NULL;
 }
 
-bool reference_finish(const struct reference *reference,
-                      const struct tracer *tracer, struct findings *findings,
+struct file_probe {
+    struct plan plan;
+    struct loaded_build builds[2]; /* They take turns in the plan's items. */
+};
+
+static void take_files(struct plan *self, const struct plan_batch *batch,
+                       struct driver *driver)
+{
+    (void)driver;
+    struct strvec *files =
+        &((struct file_probe *)self)->builds[batch->item % 2].files;
+    for (size_t i = 0; i < batch->n_outcomes; i++) {
+        const struct strvec *seen = &batch->outcomes[i].sources;
+        for (size_t k = 0; k < seen->count; k++) {
+            if (!strvec_has(files, seen->items[k])) {
+                strvec_add(files, "%s", seen->items[k]);
+            }
+        }
+    }
+}
+
+/* Lets both builds start their nodes, and then make the first run of the
+ * search. The latter shows files that are loaded late, but a node may die in
+ * it. Returns false after printing an error. */
+static bool check_files(const struct reference *reference,
+                        const struct tracer *tracer)
+{
+    struct plan_item items[4] = {tracer_item_of_text(
+        tracer, "{\"nodes\": 3, \"duration\": \"1ms\"}", (struct seeds){1, 1})};
+    struct file_probe probe = {tracer_plan(tracer),
+                               {{.node = run_request_node(tracer->request)},
+                                {.node = reference->examiner.against}}};
+    items[0].request.portable = true;
+    items[1] = items[0];
+    items[2] = items[3] = reference->log[0].item;
+    for (size_t i = 0; i < 4; i++) {
+        struct run_request *request = &items[i].request;
+        request->node = probe.builds[i % 2].node;
+        request->seeds.range.last = request->seeds.range.first;
+        request->sources = request->lines = true;
+        request->identify = request->keep_going = request->by_message = false;
+        request->failures = NULL;
+        items[i].examiner = NULL;
+    }
+
+    probe.plan.items = items;
+    probe.plan.n_items = 4;
+    probe.plan.take = take_files;
+    bool good = items[0].path != NULL && plan_run(&probe.plan) == DRIVER_DONE &&
+                other_files_check(&probe.builds[0], &probe.builds[1]);
+    strvec_free(&probe.builds[0].files);
+    strvec_free(&probe.builds[1].files);
+    return good;
+}
+
+static void withdraw_comparisons(struct findings *findings)
+{
+    for (size_t i = 0; i < findings->count; i++) {
+        findings->items[i].example.run.examined =
+            (struct examined){.is_done = false};
+    }
+}
+
+bool reference_finish(struct reference *reference, const struct tracer *tracer,
+                      struct findings *findings,
                       const struct topic_list *topics)
 {
     if (reference->examiner.against != NULL) {
+        /* Without a finding, the other build has excused nothing. */
+        if (findings->count > 0 && !reference->has_checked_files) {
+            reference->has_checked_files = true;
+            if (!check_files(reference, tracer)) {
+                withdraw_comparisons(findings);
+                return false;
+            }
+        }
         return reference__search_other(reference, tracer, findings, topics);
     }
     bool good = true;

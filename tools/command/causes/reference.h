@@ -36,6 +36,7 @@ struct reference {
     const struct strvec *allow; /* The values of --allow. */
     bool rules_fail;            /* Whether a harmless breach fails. */
     bool is_shard;
+    bool has_checked_files; /* Which files the other build loads. */
     struct logged_runs *log;
     size_t n_logged, log_capacity;
 };
@@ -51,7 +52,8 @@ bool reference_open(struct reference *reference, const char *command,
 bool reference_is_given(const struct reference *reference);
 
 /* Call it before the search. It repeats the run that each entry of a baseline
- * has, to learn of renamed functions. Returns false after printing an error. */
+ * has, to learn of renamed functions and of causes that were blamed wrongly.
+ * Returns false after printing an error. */
 bool reference_begin(struct reference *reference, const struct tracer *tracer,
                      struct findings *findings);
 
@@ -72,8 +74,8 @@ void reference_describe(const struct reference *reference,
 /* Call it after the search. It looks for the findings in the other build, or
  * gives them what an entry of a baseline needs. It may be called again after
  * more runs. Returns false after printing an error. */
-bool reference_finish(const struct reference *reference,
-                      const struct tracer *tracer, struct findings *findings,
+bool reference_finish(struct reference *reference, const struct tracer *tracer,
+                      struct findings *findings,
                       const struct topic_list *topics);
 
 void reference_clear(struct reference *reference);

@@ -3,6 +3,7 @@
 #define TOOLS_QUOTING_H
 
 #include "sim/base/text.h"
+#include "tools/command/cli/strvec.h"
 
 /* Returns a line like "raftsim run a.json", to be freed. `path` may be NULL. */
 char *quoting_command(const char *program, const char *command,
@@ -18,5 +19,8 @@ void quoting_add(struct sim_text *line, const char *word);
 /* Returns whether a command line from a file has the form of those that repeat
  * a run: one 'run' or 'replay', with nothing that a shell would act on. */
 bool quoting_is_safe_repeat(const char *command);
+
+/* Returns the words of such a command, to be freed; none for any other. */
+struct strvec quoting_split(const char *command);
 
 #endif

@@ -99,7 +99,7 @@ struct diagnosis {
     const char *clue, *exchange;
     /* The kind of message that the guilty step has handled, or NULL. */
     const char *message;
-    const char *input, *way; /* As in struct sim_blame. */
+    const char *input, *way, *misled_rule; /* As in struct sim_blame. */
     struct diagnosis_statement statement;
     /* Sentences on why the adapter may be the cause instead, or NULL. */
     const char *doubt;

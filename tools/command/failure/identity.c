@@ -259,7 +259,7 @@ struct identity identity_of(const struct failed_run *run)
     return identity;
 }
 
-struct identity identity_of_format_1(const struct identity *identity)
+struct identity identity_coarse(const struct identity *identity)
 {
     struct identity coarse = *identity;
     set_part(&coarse, IDENTITY_WAY, NULL);
@@ -281,7 +281,7 @@ uint64_t identity_signature(const struct failed_run *run)
     /* A broken rule that did no harm has no guilty step until it is traced. */
     struct identity identity = identity_of(run);
     if (run->id.rule[0] != '\0') {
-        identity = identity_of_format_1(&identity);
+        identity = identity_coarse(&identity);
     }
 
     const char *check = failure_lasting_check(&run->id);
@@ -348,7 +348,7 @@ bool identity_fits(const struct identity *run, const struct identity *cause)
     if (identity_has(run, IDENTITY_FUNCTION)) {
         return identity_compare(run, cause) == 0;
     }
-    const struct identity coarse = identity_of_format_1(cause);
+    const struct identity coarse = identity_coarse(cause);
     return identity_is_alike(run, cause) || identity_is_alike(run, &coarse);
 }
 

@@ -52,8 +52,9 @@ bool identity_is_empty(const struct identity *identity);
 
 bool identity_has(const struct identity *identity, enum identity_part part);
 
-/* Returns it with only the parts that format 1 of baselines had. */
-struct identity identity_of_format_1(const struct identity *identity);
+/* Returns it without the parts in which the runs of one defect often differ:
+ * the way, the input and the callers. */
+struct identity identity_coarse(const struct identity *identity);
 
 /* Returns whether finding the run's guilty statement, in a Raft whose source
  * can be traced, may add to its identity. Only a program has threads that can

@@ -18,6 +18,8 @@ const char test_other_node[] =
 const struct field test_verdict_fields[] = {
     {"digest", FIELD_HASH, AT(digest), FIELD_REQUIRED, .merge = FIELD_SUM},
     {"cut_short", FIELD_FLAG, AT(is_cut_short), .merge = FIELD_ANY},
+    {"runs_not_made", FIELD_NUMBER, AT(runs_not_made), FIELD_IF_SET,
+     .merge = FIELD_SUM},
     {"error", FIELD_FLAG, AT(has_error), FIELD_IF_SET, .merge = FIELD_ANY},
     {"idle_start", FIELD_LINE, AT(idle_start), FIELD_IF_SET},
     {"node", FIELD_LINE, AT(node), FIELD_REQUIRED, .mismatch = test_other_node},

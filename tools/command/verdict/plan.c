@@ -6,7 +6,9 @@
 #include "sim/base/text.h"
 #include "sim/faults/asks.h"
 #include "sim/scenario/scenario.h"
+#include "tools/command/causes/baseline.h"
 #include "tools/command/cli/input.h"
+#include "tools/command/cli/shipped.h"
 #include "tools/command/compose/quiet.h"
 #include "tools/command/program/program.h"
 
@@ -31,6 +33,23 @@ char *test_plan_path(const struct test_plan *plan, uint32_t topic,
 {
     return sim_format("%s/%s%s.json", plan->folder, test_topic_folder(topic),
                       name);
+}
+
+static struct sim_phrase name_of(uint32_t topic, const char *scenario)
+{
+    return sim_phrase("%s%s", test_topic_folder(topic), scenario);
+}
+
+struct strvec test_plan_all_scenarios(void)
+{
+    struct strvec names = shipped_swarms();
+    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+        const struct test_scenario *each = test_topics[topic].scenarios;
+        for (; each != NULL && each->name != NULL; each++) {
+            strvec_add(&names, "%s", name_of(topic, each->name).text);
+        }
+    }
+    return names;
 }
 
 /* --- what is left out ----------------------------------------------------- */
@@ -99,6 +118,15 @@ static enum test_omission check_script(const struct test_target *target,
     return fits_size ? TEST_NOT_OMITTED : OMITTED_FOR_CLUSTER_SIZE;
 }
 
+static bool is_newer_than_baseline(const struct test_plan *plan,
+                                   const struct test_entry *entry)
+{
+    const struct baseline *baseline = plan->target.baseline;
+    return baseline != NULL &&
+           baseline_predates(baseline,
+                             name_of(entry->topic, entry->scenario.name).text);
+}
+
 enum test_omission test_plan_check(const struct test_plan *plan,
                                    const struct test_entry *entry)
 {
@@ -106,8 +134,7 @@ enum test_omission test_plan_check(const struct test_plan *plan,
         test_topics[entry->topic].kind == TOPIC_SWARMS
             ? check_swarm(plan, entry)
             : check_script(&plan->target, &entry->scenario);
-    if (omission == TEST_NOT_OMITTED && entry->scenario.is_after_1_1 &&
-        plan->target.has_baseline_of_1_1) {
+    if (omission == TEST_NOT_OMITTED && is_newer_than_baseline(plan, entry)) {
         return OMITTED_FOR_BASELINE;
     }
     return omission == TEST_NOT_OMITTED && !test_settings_fit(plan, entry)

@@ -17,10 +17,7 @@ struct test_target {
     bool limits_commands;   /* Whether it declares "max_commands". */
     bool is_library;        /* Whether it is built on sim/library.h. */
     bool permits_wipes;     /* Whether a node may return with an empty disk. */
-    /* Whether its known defects were recorded by release 1.1.0. Newer scenarios
-     * would show them in other ways, and so fail a Raft that has not changed.
-     */
-    bool has_baseline_of_1_1;
+    const struct baseline *baseline; /* Its known defects, or NULL. */
 };
 
 /* One scenario of a topic (a group of scenarios about one part of Raft), or a
@@ -60,6 +57,9 @@ enum test_omission test_plan_check(const struct test_plan *plan,
 /* Returns the path of a topic's scenario, to be freed. */
 char *test_plan_path(const struct test_plan *plan, uint32_t topic,
                      const char *name);
+
+/* Returns the names of all scenarios that a plan can have, as "test/churn". */
+struct strvec test_plan_all_scenarios(void);
 
 void test_plan_clear(struct test_plan *plan);
 

@@ -82,7 +82,21 @@ static void run_required(struct test *test)
         goes_on = test_stage_run(&stage) && test_has_attacks(test);
         test_follow_up(test);
     }
+    if (test->budget.runs > 0) {
+        test->verdict.runs_not_made +=
+            schedule.count - test->verdict.required_made;
+    }
     free(schedule.slices);
+}
+
+static uint64_t count_seeds(const struct test_stage *stage)
+{
+    uint64_t count = 0;
+    for (size_t i = 0; i < stage->plan.n_items; i++) {
+        const struct seeds *seeds = &stage->items[i].request.seeds.range;
+        count += seeds->last - seeds->first + 1;
+    }
+    return count;
 }
 
 static void run_further_seeds(struct test *test)
@@ -97,7 +111,19 @@ static void run_further_seeds(struct test *test)
     }
     stage.plan.shards = test->budget.runs == 0 ? test->budget.shards : 0;
     add_slices(&stage, &schedule, 0);
-    test_stage_run(&stage);
+
+    struct test_verdict *verdict = &test->verdict;
+    uint64_t n_before = test_verdict_runs(verdict);
+    uint64_t n_seeds = count_seeds(&stage);
+    bool is_whole = test_stage_run(&stage) && !stage.has_cut_batch;
+    if (test->budget.runs > 0) {
+        /* The scenarios may have fewer seeds left than were asked for. */
+        uint64_t n_due =
+            verdict->runs_asked - n_before - verdict->runs_not_made;
+        verdict->runs_not_made +=
+            n_due -
+            (is_whole ? n_seeds : test_verdict_runs(verdict) - n_before);
+    }
     free(schedule.slices);
 }
 
@@ -147,12 +173,6 @@ static bool rules_out_large_values(uint64_t limit_bytes)
     return limit_bytes > 0 && limit_bytes < TEST_LARGE_VALUE_BYTES;
 }
 
-static bool is_baseline_of_1_1(const struct baseline *baseline)
-{
-    return baseline->version == 1 && baseline->n_entries > 0 &&
-           !baseline->updates;
-}
-
 static void plan_scenarios(struct test *test)
 {
     const struct sim_node_type *type = test->type;
@@ -175,7 +195,7 @@ static void plan_scenarios(struct test *test)
         .is_program = program_is_type(type),
         .cuts_large_values = verdict->cuts_commands,
         .limits_commands = limits.max_commands > 0,
-        .has_baseline_of_1_1 = is_baseline_of_1_1(&test->reference.baseline),
+        .baseline = &test->reference.baseline,
         /* That header declares this for each of its adapters. */
         .is_library = (type->assumes & SIM_ASSUMES_OWN_APPLY_ORDER) != 0,
         .permits_wipes = (type->permits & SIM_PERMITS_REUSED_IDS) != 0};
@@ -203,8 +223,9 @@ bool test_search(struct test *test)
     if (budget->runs == TEST_REQUIRED_RUNS) {
         budget->runs = test->plan.required_runs;
     }
-    test->progress.n_runs =
+    verdict->runs_asked =
         test_shard_runs(budget->runs, budget->shard, budget->shards);
+    test->progress.n_runs = verdict->runs_asked;
     run_required(test);
     bool is_settled = false;
     if (test->stop_after > 0 && test->end == DRIVER_DONE &&

@@ -247,6 +247,8 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
 {
     struct test_stage *stage = (struct test_stage *)self;
     const struct test_source *source = &stage->sources[batch->item];
+    stage->has_cut_batch |=
+        batch->n_outcomes <= batch->seeds.last - batch->seeds.first;
     for (size_t i = 0; i < batch->n_outcomes; i++) {
         bool goes_on = true;
         if (stage->take != NULL) {
@@ -344,7 +346,9 @@ struct test_stage test_stage_new(struct test *test, bool is_required)
                                .can_pause = true};
     stage.plan.take = take_batch;
     stage.plan.on_tick = take_turn;
-    stage.plan.hang_ends_batch = true;
+    /* A hang that nothing can excuse ends the test. */
+    stage.plan.hang_ends_batch =
+        !reference_is_given(&test->reference) && test->request.allow.count == 0;
     stage.plan.progress = PLAN_QUIET;
     stage.plan.shards = 0;
     return stage;

@@ -13,7 +13,8 @@ struct test_stage {
     /* Whether a pass needs it. While nothing has failed, it then gets all of
      * --time, and without a budget as much as it needs. */
     bool is_required;
-    bool is_late; /* Whether the time limit has ended it. */
+    bool has_cut_batch; /* Whether a hang or the end has cut a batch short. */
+    bool is_late;       /* Whether the time limit has ended it. */
     /* Callback for each outcome, which returns false to end the stage. The
      * default counts the run in the verdict. */
     bool (*take)(struct test_stage *self, const struct test_source *source,

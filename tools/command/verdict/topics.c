@@ -11,7 +11,6 @@
 #define REPLACED .composed_seeds = UINT32_MAX
 #define QUIET(seeds) .quiet_seeds = (seeds)
 #define UNLIMITED .is_unlimited = true
-#define AFTER_1_1 .is_after_1_1 = true
 #define ONCE .seeds = 1
 #define TWICE .seeds = 2
 #define WITH_STATE .visibility = TEST_WITH_STATE
@@ -146,7 +145,7 @@ const struct test_topic test_topics[] = {
      .about = "Clients read while leaders are cut off, paused and replaced.",
      .needs = SIM_FEATURE_READS,
      SCENARIOS({"reads", 18, FOR(READ), .composed_seeds = 2},
-               {"late-replies", 11, FOR(READ), ON(3), UNIQUE, AFTER_1_1}),
+               {"late-replies", 11, FOR(READ), ON(3), UNIQUE}),
      .owned_checks = {"progress.reads_do_not_work"}},
     {.name = "leases",
      .about = "Clients read by lease while clocks drift within their bound.",
@@ -167,9 +166,8 @@ const struct test_topic test_topics[] = {
      SCENARIOS(
          {"members", 17, FOR(CHANGE), QUIET(1)},
          {"lost-change", 7, FOR(TRUNCATION), ON(3), UNIQUE, WITH_STATE},
-         {"learner-returns", 15, FOR(COMMIT), ON(4), WITH_STATE, AFTER_1_1},
-         {"refused-requests", 12, FOR(COMMIT), ON(4), UNIQUE, WITH_STATE,
-          AFTER_1_1}),
+         {"learner-returns", 15, FOR(COMMIT), ON(4), WITH_STATE},
+         {"refused-requests", 12, FOR(COMMIT), ON(4), UNIQUE, WITH_STATE}),
      .owned_checks = {"progress.change_does_not_work", "one_change_at_a_time",
                       "configuration_matches_log"}},
     {.name = "joint-consensus",
@@ -254,7 +252,7 @@ const struct test_topic test_topics[] = {
      .kind = TOPIC_QUIET,
      .about = "One node is away and returns, and the cluster then has to "
               "depend on it.",
-     SCENARIOS({"quiet", 7, .rank = TEST_QUIET, ON(3), AFTER_1_1})},
+     SCENARIOS({"quiet", 7, .rank = TEST_QUIET, ON(3)})},
     {.name = "follow-up",
      .kind = TOPIC_FOLLOW_UP,
      .about = "Runs that broke a rule are attacked, to see whether that does "

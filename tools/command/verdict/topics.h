@@ -49,7 +49,6 @@ struct test_scenario {
     uint32_t composed_seeds, quiet_seeds;
     bool is_unlimited;     /* Whether a long test runs ever more seeds of it. */
     bool has_large_values; /* Whether values have TEST_LARGE_VALUE_BYTES. */
-    bool is_after_1_1;     /* Whether release 1.1.0 did not run it. */
     enum point point;      /* The situation that it is for. */
     enum test_rank rank;
     enum test_visibility visibility;

@@ -246,6 +246,8 @@ void test_decide(struct test_verdict *verdict, const struct baseline *baseline)
 {
     const struct criteria criteria = {
         .baseline = baseline,
+        .runs = {.asked = verdict->runs_asked,
+                 .not_made = verdict->runs_not_made},
         .rules_fail = verdict->rules,
         .error_code = verdict->error_code,
         .is_shard = verdict->shards.count > 1,

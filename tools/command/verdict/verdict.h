@@ -96,6 +96,8 @@ struct test_verdict {
     uint64_t counts[RUN_COUNTS][TEST_MAX_TOPICS];
     uint64_t required[TEST_MAX_TOPICS]; /* Required runs, of all shards. */
     uint64_t required_made;             /* Required runs that were made. */
+    uint64_t runs_asked;     /* Its share of --runs, or 0. Not in reports. */
+    uint64_t runs_not_made;  /* Those of --runs that it did not get to. */
     uint64_t digest;         /* Sum of the hashes of non-attack runs. */
     struct lines lines;      /* Line coverage, without attacks. */
     struct test_pairs pairs; /* Which kind of fault has followed which. */

@@ -59,7 +59,7 @@ bool sweep_apply_baseline(struct baseline *baseline,
     }
 
     struct topic_list topics = sweep_topic_list(report);
-    bool good = known_apply(baseline, &report->findings, &topics, extent);
+    bool good = known_apply(baseline, &report->findings, &topics, NULL, extent);
     free(topics.items);
     if (good && baseline->updates && extent == KNOWN_OF_ALL) {
         drop_failures(report);

@@ -64,6 +64,9 @@ struct sweep_report {
      * at once, and an example of each other finding that fails. */
     bool has_baseline;
     struct findings findings;
+    /* If nothing could end the sweep early, its seeds times its scenarios, and
+     * else 0. It is not in JSON, where each scenario has its missing seeds. */
+    uint64_t runs_asked;
     enum exit_code error_code; /* Of an error or an interrupt; not in JSON. */
     struct decision decision;  /* Set by sweep_decide(). */
     /* Mermaid diagram of the first failure, or NULL; not in JSON. */

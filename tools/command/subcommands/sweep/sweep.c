@@ -377,6 +377,11 @@ bool sweep_judge(struct sweep *sweep)
                                    test. */
         sweep->report.findings.single_node_runs = 0;
     }
+    if (!is_cut_short && sweep->options.plan.time_us == 0 &&
+        sweep->options.plan.shards <= 1) {
+        sweep->report.runs_asked =
+            ranges_size(&sweep->report.seeds) * sweep->report.n_scenarios;
+    }
     sweep_decide(&sweep->report, baseline,
                  request->strict && sweep->end != DRIVER_INTERRUPTED,
                  is_cut_short || !good);

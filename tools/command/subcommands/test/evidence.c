@@ -451,7 +451,10 @@ bool test_apply_baseline(struct baseline *baseline,
         extent = KNOWN_OF_INCOMPLETE;
     }
     struct topic_list topics = test_topic_list(verdict);
-    bool good = known_apply(baseline, &verdict->findings, &topics, extent);
+    struct strvec scenarios = test_plan_all_scenarios();
+    bool good =
+        known_apply(baseline, &verdict->findings, &topics, &scenarios, extent);
+    strvec_free(&scenarios);
     free(topics.items);
     return good;
 }

@@ -55,7 +55,7 @@ static void add_deviations(struct test_last_line *end,
     }
     if (test_n_failing_causes(verdict) > 0) {
         note_count(end, count, "deviation", "from the paper");
-    } else if (count > 0) {
+    } else if (count > 0 && !verdict->rules) {
         sim_text_add(&end->line, "; %s %s broken, which fails with --rules",
                      count == 1 ? rule : sim_count(count, "safety rule").text,
                      count == 1 ? "was" : "were");
@@ -120,6 +120,9 @@ static void add_untested_notes(struct test_last_line *end,
         add_note(end, "fault tolerance was not tested");
     }
     note_count(end, verdict->left_out.count, "scenario", "left out by --set");
+    if (test_n_failing_causes(verdict) == 0) {
+        note_count(end, verdict->runs_not_made, "run", "of --runs not made");
+    }
     if (verdict->is_cut_short) {
         add_note(end, "the test was cut short");
     }
