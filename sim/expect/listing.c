@@ -58,7 +58,7 @@ struct listing {
     struct sim_expectations *list;
 };
 
-enum need { NEEDS_CLIENTS, NEEDS_STATE };
+enum need { NEEDS_CLIENTS, NEEDS_WAITS, NEEDS_STATE };
 
 /* Returns why the window's keys of this kind were not checked, or NULL. */
 static const char *why_unchecked(const struct listing *listing, enum need need)
@@ -66,8 +66,12 @@ static const char *why_unchecked(const struct listing *listing, enum need need)
     if (need == NEEDS_STATE && listing->tracker->hides_state) {
         return "a " SIM_OPAQUE_NOUN " hides its state";
     }
-    return listing->state->is_checked ? NULL
-                                      : "the run ended before its time did";
+    if (!listing->state->is_checked) {
+        return "the run ended before its time did";
+    }
+    return need == NEEDS_WAITS && listing->state->n_waits == 0
+               ? "no client waited in that time"
+               : NULL;
 }
 
 /* Adds the key with what was `measured`, or with the text of its miss. */
@@ -134,14 +138,10 @@ static void add_answered_within(const struct listing *listing)
     if (state->wait_window == 0) {
         return;
     }
-    struct sim_phrase measured =
-        state->n_waits == 0
-            ? sim_phrase("no client waited %s", span_of(state).text)
-            : sim_phrase("the longest of %s %s took %s",
-                         sim_count(state->n_waits, "wait").text,
-                         span_of(state).text,
-                         sim_duration(state->longest_wait_us).text);
-    add_key(listing, NEEDS_CLIENTS, "answered_within",
+    struct sim_phrase measured = sim_phrase(
+        "the longest of %s %s took %s", sim_count(state->n_waits, "wait").text,
+        span_of(state).text, sim_duration(state->longest_wait_us).text);
+    add_key(listing, NEEDS_WAITS, "answered_within",
             sim_duration(state->answers->within_us).text, measured.text);
 }
 

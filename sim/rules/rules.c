@@ -135,11 +135,12 @@ static bool is_on(const struct sim_rule *rule, const struct sim_recorder *rec,
 
 /* Returns the first broken rule of the group, or NULL if that rule is off. */
 static const struct sim_rule *check_group(const struct sim_rule_group *group,
+                                          bool safety_only,
                                           const struct rule_step *s)
 {
     const struct sim_rule *end = group->rules + group->count;
     for (const struct sim_rule *rule = group->rules; rule < end; rule++) {
-        if (!is_broken(rule, s)) {
+        if ((safety_only && rule->kind != SIM_SAFETY) || !is_broken(rule, s)) {
             continue;
         }
         if (is_on(rule, s->rec, s->r->node)) {
@@ -177,13 +178,10 @@ static inline struct rule_step step_of(const struct sim_recorder *rec,
     return s;
 }
 
-static const struct sim_rule *check_step(const struct sim_recorder *rec,
-                                         uint32_t record, struct sim_text *how,
-                                         struct sim_evidence *evidence)
+static const struct sim_rule *check_groups(const struct rule_step *s,
+                                           bool safety_only)
 {
-    struct rule_step s = step_of(rec, record, how);
-    s.evidence = evidence;
-    bool commits_first = sim_rec_commits_first(rec, record);
+    bool commits_first = sim_rec_commits_first(s->rec, s->record);
     const struct sim_rule *rule = NULL;
     for (size_t i = 0; rule == NULL && i < GROUP_COUNT; i++) {
         const struct sim_rule_group *group = groups[i];
@@ -191,9 +189,21 @@ static const struct sim_rule *check_step(const struct sim_recorder *rec,
             (group == &rules__log || group == &rules__commit)) {
             group = group == &rules__log ? &rules__commit : &rules__log;
         }
-        rule = check_group(group, &s);
+        rule = check_group(group, safety_only, s);
     }
     return rule;
+}
+
+/* A step is blamed for one rule. Safety comes first, because "keeps_rules"
+ * ignores a rule about availability, which would thus hide the other. */
+static const struct sim_rule *check_step(const struct sim_recorder *rec,
+                                         uint32_t record, struct sim_text *how,
+                                         struct sim_evidence *evidence)
+{
+    struct rule_step s = step_of(rec, record, how);
+    s.evidence = evidence;
+    const struct sim_rule *rule = check_groups(&s, true);
+    return rule != NULL ? rule : check_groups(&s, false);
 }
 
 static bool names_check(const struct sim_rule *rule, enum sim_check check,
@@ -285,14 +295,15 @@ const struct sim_rule *sim_rules_find_misled(const struct sim_recorder *rec)
 
 /* --- messages ------------------------------------------------------------ */
 
-static const struct sim_rule *check_message(const struct rule_message *m)
+static const struct sim_rule *check_message(const struct rule_message *m,
+                                            enum sim_rule_kind kind)
 {
     for (size_t t = 0; t < GROUP_COUNT; t++) {
         const struct sim_rule *end = groups[t]->rules + groups[t]->count;
         for (const struct sim_rule *rule = groups[t]->rules; rule < end;
              rule++) {
-            if (rule->message != NULL && is_on(rule, m->rec, m->sent->from) &&
-                rule->message(m)) {
+            if (rule->kind == kind && rule->message != NULL &&
+                is_on(rule, m->rec, m->sent->from) && rule->message(m)) {
                 return rule;
             }
         }
@@ -316,9 +327,21 @@ static const struct sim_rule *check_sent(const struct sim_recorder *rec,
                              sim_rec_disk(rec, sent->from, sent->left),
                              &phrase,
                              evidence};
-    const struct sim_rule *rule = m.disk == NULL ? NULL : check_message(&m);
-    /* A message of a step that is wrong is not a violation of its own. */
-    if (rule == NULL || sim_rules_check_record(rec, sent->made, NULL) != NULL) {
+    if (m.disk == NULL) {
+        return NULL;
+    }
+    const struct sim_rule *rule = check_message(&m, SIM_SAFETY);
+    rule = rule != NULL ? rule : check_message(&m, SIM_AVAILABILITY);
+    if (rule == NULL) {
+        return NULL;
+    }
+
+    /* A message of a step that is wrong is not a violation of its own, unless
+     * only the message is unsafe. */
+    const struct sim_rule *of_step =
+        sim_rules_check_record(rec, sent->made, NULL);
+    if (of_step != NULL &&
+        (of_step->kind == SIM_SAFETY || rule->kind == SIM_AVAILABILITY)) {
         return NULL;
     }
     if (how != NULL) {

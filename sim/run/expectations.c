@@ -34,11 +34,11 @@ static bool expects_progress(const struct sim_simulation *simulation)
 
 static const char *why_no_progress(const struct sim_simulation *simulation)
 {
-    if (sim_result_evaluated(&simulation->result, SIM_PROGRESS) > 0) {
-        return NULL;
-    }
     if (simulation->progress.n_overloaded > 0) {
         return "the load was too high for a wait to end in time";
+    }
+    if (sim_result_evaluated(&simulation->result, SIM_PROGRESS) > 0) {
+        return NULL;
     }
     return simulation->cluster->traits.lacks_service
                ? "no client program was seen to write after the faults"
@@ -118,10 +118,6 @@ static void add_progress(struct sim_text *text,
     if (progress->broken_us > 0) {
         sim_text_add(text, "; it does not limit the %s with faults",
                      sim_seconds_cut(progress->broken_us, 3).text);
-    }
-    if (progress->n_overloaded > 0) {
-        sim_text_add(text, "; %s had no result because of the load",
-                     sim_count(progress->n_overloaded, "wait").text);
     }
 }
 
@@ -298,18 +294,31 @@ void sim_simulation_list_expectations(const struct sim_simulation *simulation,
 void simulation__remark_unchecked(const struct sim_simulation *simulation,
                                   struct sim_remarks *remarks)
 {
-    /* The other two cases have a line of their own in every report. */
-    if (!has_regular_end(simulation) || simulation->cluster->checker == NULL) {
+    /* A failure, and --no-checks, have a line of their own in every report. */
+    const struct sim_result *result = &simulation->result;
+    if (result->verdict != SIM_VERDICT_AS_EXPECTED ||
+        simulation->cluster->checker == NULL) {
         return;
     }
-    for (size_t i = 0; i < N_KEYS; i++) {
-        const char *reason = is_expected(simulation, &keys[i])
-                                 ? keys[i].why_unchecked(simulation)
-                                 : NULL;
-        if (reason != NULL) {
-            sim_remarks_add(remarks, SIM_REMARK_NOT_CHECKED,
-                            sim_phrase("/expect/%s", keys[i].name).text, "%s",
-                            reason);
+
+    struct sim_expectations list = {.items = NULL};
+    sim_simulation_list_expectations(simulation, &list);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct sim_expectation *item = &list.items[i];
+        /* Progress is the default, even where a violation is expected. */
+        bool is_moot =
+            result->violated &&
+            strcmp(item->pointer.text, "/expect/progress_within") == 0;
+        if (item->result == SIM_EXPECTATION_NOT_CHECKED && !is_moot) {
+            sim_remarks_add(remarks, SIM_REMARK_NOT_CHECKED, item->pointer.text,
+                            "%s", item->text);
         }
+    }
+    sim_expectations_clear(&list);
+
+    if (simulation->is_history_undecided) {
+        sim_remarks_add(
+            remarks, SIM_REMARK_NOT_CHECKED, "linearizability",
+            "the search for an order of the operations was too long");
     }
 }

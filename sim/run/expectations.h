@@ -10,8 +10,8 @@
 void sim_simulation_list_expectations(const struct sim_simulation *simulation,
                                       struct sim_expectations *list);
 
-/* Adds a remark for each key about the whole run that was not checked, unless
- * it has one. Those of the time windows get theirs from sim_expect_remark(). */
+/* Adds a remark for each expectation that a passed run has not checked, unless
+ * it has one, and for a history whose check has given up. */
 void simulation__remark_unchecked(const struct sim_simulation *simulation,
                                   struct sim_remarks *remarks);
 

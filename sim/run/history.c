@@ -173,7 +173,7 @@ static void report(const struct sim_cluster *cluster,
 
 uint64_t sim_run_check_history(const struct sim_cluster *cluster,
                                const struct sim_clients *clients,
-                               struct sim_checker *checker)
+                               struct sim_checker *checker, bool *is_undecided)
 {
     struct sim_linearizability found;
     uint64_t checked = 0;
@@ -181,7 +181,8 @@ uint64_t sim_run_check_history(const struct sim_cluster *cluster,
         return 0;
     }
     sim_linearizability_check(sim_clients_history(clients), MAX_WORK, &found);
-    if (found.verdict != SIM_LINEARIZABILITY_UNDECIDED) {
+    *is_undecided = found.verdict == SIM_LINEARIZABILITY_UNDECIDED;
+    if (!*is_undecided) {
         checked = found.n_operations;
         if (found.verdict != SIM_NOT_LINEARIZABLE) {
             sim_checker_history(checker, checked, NULL);

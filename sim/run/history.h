@@ -6,9 +6,10 @@
 #include "sim/world/cluster.h"
 
 /* Reports a violation in the history so far to `checker`. Returns the number of
- * operations checked, or 0 if the check gave up or `checker` is NULL. */
+ * operations checked, or 0 if `checker` is NULL or the check gave up. The
+ * latter sets `*is_undecided`. */
 uint64_t sim_run_check_history(const struct sim_cluster *cluster,
                                const struct sim_clients *clients,
-                               struct sim_checker *checker);
+                               struct sim_checker *checker, bool *is_undecided);
 
 #endif

@@ -19,6 +19,7 @@
 
   $ build old "$old_votes" -s; build new "$old_votes; /voted_for == 0/d" -s
   $ sweep old/my.so --against old/my.so --json r.json | pick '^old|^PASSED'; test ! -e raftsim-failures
+  raftsim: warning: --against names the build under test, so each failure counts as old
   old: Node 2 counts votes of an older term (8 runs)
   PASSED: 50 runs; 1 old cause ended 16% of the runs (--node old/my.so)
   $ show r.json "r['verdict'], r['against']['runs'], {f['against']['runs'] for f in r['findings']}"
@@ -84,6 +85,7 @@
   FAILED: 24 of 50 runs; 1 old cause ended 6% of the runs
   [1]
   $ sweep old/my.so --shard 1/2 --json 1.json >out; sweep old/my.so --against old/my.so --shard 2/2 --json 2.json >out
+  raftsim: warning: --against names the build under test, so each failure counts as old
   $ refused raftsim merge 1.json 2.json
   raftsim: 2.json: it had another --against than the other reports; give all shards the same
 
@@ -109,6 +111,7 @@
 
   $ build old "$(asserts 0)"
   $ check old/my.so --against old/my.so | brief
+  raftsim: warning: --against names the build under test, so each failure counts as old
   No run with several nodes
   UNDECIDED: 45 runs; 1 old cause ended 97% of the runs
   [1]
@@ -125,6 +128,7 @@ A sweep that has only single nodes can pass.
   $ build lone 's/^    raft->term++;/&assert(rand() % 4);/'
   $ echo '{"nodes": 1, "duration": "1s"}' >one.json
   $ raftsim sweep one.json --seeds 1..10 -q --node lone/my.so --against lone/my.so | brief
+  raftsim: warning: --against names the build under test, so each failure counts as old
   PASSED: 10 runs; 1 old cause ended 60% of the runs
 
 ## A baseline repeats an attack without another file (all)
@@ -151,3 +155,21 @@ Here, the attack that does the harm continues a run, and so is not a shipped sce
   It counts as new: both builds take the same steps until the guilty one, and the other build gets that right
   FAILED: 2 of 2 runs
   [3]
+
+## An old violation does not excuse an expectation that was missed before it (all)
+
+  $ any_log='s/is_up_to_date(raft, request))/true)/'
+  $ build old "$any_log"; build new "$any_log; s|rand() % timeout_us|(raft->term == 0 ? 500000 : 0) + &|"
+  $ scenario '"duration": "6s", "nemeses": [{"every": "300ms", "isolate": "leader", "for": "400ms", "from": "1s"}],
+  >   "expect": {"during": [{"until": "1s", "leader_within": "400ms"}]}' | sed 's/"duration": "1s", //' >s.json
+  $ mixed() { raftsim sweep s.json first-election --seeds 1..2 -q --set other_rafts=null --set expect.commits_at_least=0 --set expect.elections_at_least=0 --node "$@" 2>&1; }
+  $ mixed old/my.so --allow leader_completeness | pick -o 'waived by --allow: [a-z_]*|^(PASSED|FAILED)'
+  waived by --allow: leader_completeness
+  PASSED
+  $ mixed new/my.so --allow leader_completeness | pick -o '^(PASSED|FAILED)'
+  FAILED
+  [1]
+  $ mixed new/my.so --against old/my.so | unwrap | pick -o 'also miss what was met before, [a-z0-9/_]*|FAILED'
+  also miss what was met before, /expect/during/0/leader_within
+  FAILED
+  [1]

@@ -1,7 +1,7 @@
 `--against` checks that the other build runs its own code.
 
-  $ check() { raftsim sweep test/churn --portable --seeds 1..10 -q --node "$@" 2>&1; }
-  $ brief() { unwrap | sed "s|$PWD/||g" | pick -o 'warning: [^,]*|that build loads [^ ]*|and not its own [^ ]*[a-z]|and has no other code|PASSED|FAILED|UNDECIDED'; }
+  $ check() { raftsim sweep test/churn first-election --portable --seeds 1..3 -q --node "$@" 2>&1; }
+  $ brief() { unwrap | sed "s|$PWD/||g" | pick -o 'warning: [^,:]*[a-z],|the same contents|that build loads [^ ]*|and not its own [^ ]*[a-z]|that file is newer|PASSED|FAILED|UNDECIDED'; }
   $ library() { # FOLDER SCRIPT: an adapter whose Raft is a shared library
   >   mkdir -p "$1"; (cd "$1"; raftsim init >out; sed -i "$2" my_raft.c; cc -shared -fPIC my_raft.c -o libmine.so
   >   cc -shared -fPIC -I"$(raftsim --includedir)" my_node.c -L. -lmine -Wl,--enable-new-dtags,-rpath,'$ORIGIN' -o my.so)
@@ -31,20 +31,55 @@ Nor to a copy that was installed from it.
 
 ## A copy of the adapter alone is no other build (all)
 
-  $ library new "$votes_twice"; cp new/my.so new/old.so
+  $ library new "$votes_twice"; cp new/my.so new/old.so; touch -d '1 hour ago' new/old.so
   $ check new/my.so --against new/old.so | brief
   that build loads new/libmine.so,
-  and has no other code
+  that file is newer
   UNDECIDED
   [2]
+
+An older file may be a dependency of both.
+
+  $ touch -d '2 hours ago' new/libmine.so; check new/my.so --against new/old.so | brief
+  warning: both builds load new/libmine.so,
+  the same contents
+  PASSED
+
+## The other build's own library is found in any layout (all)
+
+  $ library old/.libs ''; library new/.libs "$votes_twice"; mkdir lib adapters; cp new/.libs/libmine.so lib
+  $ for each in old new; do
+  >   cc -shared -fPIC -I"$(raftsim --includedir)" $each/.libs/my_node.c -L$each/.libs -lmine -o $each/my.so
+  >   cc -shared -fPIC -I"$(raftsim --includedir)" $each/.libs/my_node.c -L$each/.libs -lmine -Wl,--enable-new-dtags,-rpath,$PWD/$each/.libs -o adapters/$each.so
+  > done
+  $ export LD_LIBRARY_PATH=$PWD/lib
+  $ check new/my.so --against old/my.so | brief | xargs
+  that build loads lib/libmine.so, and not its own old/.libs/libmine.so UNDECIDED
+  [2]
+  $ check adapters/new.so --against adapters/old.so | brief | xargs
+  that build loads lib/libmine.so, and not its own old/.libs/libmine.so UNDECIDED
+  [2]
+
+A copy that the commit has not changed is no evidence.
+
+  $ cp old/.libs/libmine.so new/.libs; check new/my.so --against old/my.so | brief | tail -n 1
+  PASSED
+
+## This build must not load the other's library (all)
+
+  $ library old ''; library new "$votes_twice"
+  $ LD_LIBRARY_PATH=$PWD/old check new/my.so --against old/my.so | brief
+  warning: the build under test loads old/libmine.so,
+  PASSED
 
 ## Equal builds get a warning (all)
 
   $ library new "$votes_twice"; cp -r new old
   $ check new/my.so --against old/my.so | brief
-  warning: the files of code that both builds were seen to load have the same contents * (glob)
+  the same contents
+  PASSED
   $ check new/my.so --against ./new/my.so | brief
-  warning: --against names the build under test
+  warning: --against names the build under test,
   PASSED
 
 ## Python must not import this build's package for the other (all)
@@ -60,6 +95,12 @@ Nor to a copy that was installed from it.
   [1]
   $ PYTHONPATH=$PWD/new/src check new/my_node.py --against old/my_node.py --stop-after 1 | brief
   that build loads new/src/mine/raft.py,
+  and not its own old/src/mine/raft.py
+  UNDECIDED
+  [2]
+  $ cp -r new/src site-packages
+  $ PYTHONPATH=$PWD/site-packages check new/my_node.py --against old/my_node.py --stop-after 1 | brief
+  that build loads site-packages/mine/raft.py,
   and not its own old/src/mine/raft.py
   UNDECIDED
   [2]

@@ -13,7 +13,7 @@ A baseline accepts the known causes of a test, and no others.
 
 `report FINDINGS` writes r.json, a test with 100 runs of churn and these findings. `finding IDENTITY CHECK RUNS [MORE]` makes one.
 
-  $ empty='{"format":"raftsim baseline","version":2,"causes":[],"broken_rules":[],"runs":{}}'
+  $ empty='{"format":"raftsim baseline","version":3,"causes":[],"broken_rules":[],"runs":{}}'
   $ report() {
   >   [ -f r.json ] || raftsim test --node ../build/tests/tick.so --runs 1 --baseline <(echo "$empty") --json r.json -q >out
   >   edit r.json "b['node'] = 'x'; b['floor']['made'] = b['floor']['runs']; b['topics'][0]['runs'] = 100; b['findings'] = [$1]"
@@ -380,19 +380,19 @@ An entry stays as long as it has runs of a topic that the update has not made.
 ## A test leaves out the scenarios that are newer than its baseline, until an update (all)
 
   $ toy "$(abort_in 3)"; check --update-baseline &>out
-  $ omitted() { check --json r.json "$@" &>out; pick -o '"[a-z-]+":"baseline"' <r.json | grep -v skipped | xargs; }
+  $ omitted() { check --json r.json "$@" &>out; pick -o '[0-9]+ scenarios? that (is|are) newer than the baseline|PASSED' <<<"$(unwrap <out)" | xargs; }
   $ edit b.json "print('test/quiet' in b['scenarios'], 'swarm' in b['scenarios']); b['scenarios'].remove('test/disks')"
   True True
   $ omitted
-  disks:baseline
+  1 scenario that is newer than the baseline PASSED
   $ raftsim sweep test/churn --seeds 1..2 --portable --node ./toy.so --baseline b.json --update-baseline &>out; omitted
-  disks:baseline
+  1 scenario that is newer than the baseline PASSED
   $ edit b.json "b['version'] = 1; del b['scenarios']"; omitted
-  quiet:baseline
+  * that * newer than the baseline PASSED (glob)
   $ edit b.json "b['version'] = 2"; omitted
-  
+  PASSED
   $ edit b.json "b['version'] = 1"; check --update-baseline &>out; omitted
-  
+  PASSED
 
 ## Updates at the same time lose no cause (all)
 
@@ -438,12 +438,12 @@ An entry stays as long as it has runs of a topic that the update has not made.
   $ judge "$(finding "$vote" $leaders 9)" --update-baseline >out
   Wrote b.json with 1 cause, 1 of them new.
   $ edit b.json "b['causes'][0]['note'] = 'See <7>,\n\u00e4'"
-  $ judge "$(finding "$stall" $slow 100)" --update-baseline --junit r.xml; cat b.json
+  $ judge "$(finding "$stall" $slow 100)" --update-baseline --junit r.xml; sed '/^    "\(swarm\|test\/\)/d' b.json
   Wrote b.json with 2 causes, 1 of them new.
   UNDECIDED: 100 runs; 1 known cause ended 100% of the runs; * topics not reached (glob)
   {
     "format": "raftsim baseline",
-    "version": 2,
+    "version": 3,
     "causes": [
       {
         "headline": "progress.not_recovered_in_time",
@@ -462,7 +462,9 @@ An entry stays as long as it has runs of a topic that the update has not made.
       }
     ],
     "broken_rules": [],
-    "runs": {"churn": 100}
+    "runs": {"churn": 100},
+    "scenarios": [
+    ]
   }
   $ pick -o 'skipped message="each run[^"]*' <r.xml
   skipped message="each run ended at a known or waived cause
@@ -482,8 +484,8 @@ An entry stays as long as it has runs of a topic that the update has not made.
   $ meanwhile "b['causes'][0]['note'] = 'mine'"; grep -c mine b.json
   Wrote b.json with 2 causes, 1 of them new.
   1
-  $ meanwhile "b['version'] = 3"
-  raftsim: b.json: /version: this raftsim reads only versions 1 to 2
+  $ meanwhile "b['version'] = 4"
+  raftsim: b.json: /version: this raftsim reads only versions 1 to 3
   [2]
 
 ## The file fits its schema (all)
@@ -507,8 +509,8 @@ An entry stays as long as it has runs of a topic that the update has not made.
   b.json:6:1: the file ends here, where JSON expects a key in quotation marks
   $ cp r.json b.json; update
   raftsim: b.json: not a baseline, because its "format" is not "raftsim baseline"
-  $ damage "b['version'] = 3"
-  raftsim: b.json: /version: this raftsim reads only versions 1 to 2
+  $ damage "b['version'] = 4"
+  raftsim: b.json: /version: this raftsim reads only versions 1 to 3
   $ damage "c['owner'] = 'me'"
   raftsim: b.json: /causes/0/owner: unknown or repeated key; put your own text in a cause's "note"
   $ damage "c['note'] = 7"

@@ -25,7 +25,7 @@ Client programs under the native kit. tests/nodes/native/client.c says what each
 
   $ beside "$(program check)"; verdict crash.json --double-check 1
   holds Progress 3 waits for progress
-  holds Client Programs' Checks (with "programs") 1
+  holds Client Programs' Checks 1 exit of a program
   AS EXPECTED
   $ RAFTSIM_PRINTS=1 run calm.json --trace - | pick -o 'everything heals|learn that the faults are over|program 1: last check|exits with 0' | sort -u
   exits with 0
@@ -106,7 +106,7 @@ Without the program, the check is off, and the defect does not count as fixed.
   $ both="$(program history '' '"history": true'), $(program history '' '"history": true')"
   $ alone "$both"; verdict crash.json
   holds Linearizability (dissertation, 6.3 and 6.4) 26
-  holds Client Programs' Checks (with "programs") 2
+  holds Client Programs' Checks 2 exits of programs
   AS EXPECTED
   $ alone "$both" "$stale"; failure crash.json --set duration=3s
   linearizability.printed_history
@@ -222,12 +222,12 @@ A single run gets a remark, and the program's checks are not said to hold.
   >   refusing tired; run calm.json --set expect.progress_within=4s | unwrap | pick -o 'the client programs could not write|FAILED: progress'
   > done
   holds Progress 1 wait for progress
-  holds Client Programs' Checks (with "programs") 1
+  holds Client Programs' Checks 1 exit of a program
   AS EXPECTED
   the client programs could not write
   FAILED: progress
   holds Progress 1 wait for progress
-  holds Client Programs' Checks (with "programs") 1
+  holds Client Programs' Checks 1 exit of a program
   AS EXPECTED
   the client programs could not write
   FAILED: progress
@@ -311,7 +311,7 @@ The server is not blamed if a program has stopped asking, or if its output waits
   $ [ "$(grep -c . $example/client.go)" -le 35 ]
   $ cp $example/client.json mine.json; verdict crash.json
   holds Progress 1 wait for progress
-  holds Client Programs' Checks (with "programs") 1
+  holds Client Programs' Checks 1 exit of a program
   AS EXPECTED
   $ sed -i "1a$stale" mine.json; run crash.json | pick -o 'key [0-9]+ was written, but is missing' | sed 's/[0-9][0-9]*/N/' | uniq
   key N was written, but is missing

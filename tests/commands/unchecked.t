@@ -59,3 +59,54 @@ What was asked for is evaluated, or the result names it. test_accounts.py draws 
   $ build 's/^    drop_entries(raft, index);/while (index + 40 <= *(volatile uint64_t *)\&raft->last_index) {}\n&/'
   $ RAFTSIM_STEP_SECONDS=1 raftsim test --runs 405 --no-shrink --node ./my.so --against ./my.so 2>err | pick -o '^PASSED: [0-9]* runs; 1 old cause'
   PASSED: 405 runs; 1 old cause
+
+## A sweep whose runs all end at a waived check is undecided
+
+  $ build 's/^    raft_timeout(/    sim_adapter_stop(node, "no");\n&/'
+  $ raftsim sweep first-election --seeds 1..2 --node ./my.so --allow contract 2>&1 | pick -o '^UNDECIDED'
+  UNDECIDED
+  [1]
+
+## Many seeds, -q and JUnit also name what was not checked
+
+  $ scenario '"faults": [{"when": {"term_reached": 50}, "crash": "leader"}], "expect": {"terms_at_most": 9}' >s.json
+  $ raftsim run s.json --portable -q --node builtin --junit r.xml | pick -o '/faults/0|/expect/terms_at_most: not checked'
+  /faults/0
+  /expect/terms_at_most: not checked
+  $ raftsim sweep s.json --portable --seeds 1..2 --junit s.xml 2>&1 | pick -o '/faults/0, in 2 runs'
+  /faults/0, in 2 runs
+  $ grep -c terms_at_most r.xml s.xml
+  r.xml:1
+  s.xml:1
+  $ raftsim run first-election --seeds 1..2 --no-checks | pick -o 'CHECKS WERE OFF'
+  CHECKS WERE OFF
+  $ scenario '"faults": [{"at": "500ms", "crash": "a follower"}], "network": {"drop": {"one_of": ["0%", "3%"]}}, "expect": {"despite_faults": true}' >s.json
+  $ raftsim sweep s.json --seeds 1..10 2>&1 | pick -o 'despite_faults was not checked in [1-9] runs'
+  despite_faults was not checked in ? runs (glob)
+
+## A test names an expectation of --set that it could not check (all)
+
+  $ build ''
+  $ raftsim test --runs required --node ./my.so --set expect.no_leaks=true 2>err | unwrap | pick -o 'key expect.no_leaks .some runs could not check it|PASSED'
+  key expect.no_leaks (some runs could not check it
+  PASSED
+
+## The list of changes is true of a shorter list, and of --set
+
+  $ build ''
+  $ scenario '"expect": {"terms_at_most": 9, "during": [{"from": "1ms", "elections_at_most": 0}, {"from": "2ms", "commits_at_least": 1}]},
+  >   "other_rafts": {"set": ["expect.during.0=null", "expect.terms_at_most=null"]}' >s.json
+  $ raftsim run s.json --node ./my.so --set expect.terms_at_most=8 | pick -o '^[a-z0-9/_]+_at_[a-z]+[ 0-9]*:( not checked)?'
+  terms_at_most 8:
+  commits_at_least 1:
+  during/0/elections_at_most: not checked
+
+## A broken rule about availability does not hide one about safety in the same step
+
+A follower that refuses its vote also restarts its timer, and sends entries.
+
+  $ build 's/^    send_to(raft, candidate, reply);/if (!reply.ok \&\& raft->role == FOLLOWER) { reset_election_timer(raft); send_to(raft, candidate, (struct raft_message){.type = APPEND}); }\n&/'
+  $ echo '{"duration": "3s", "faults": [{"at": "1s", "isolate": "a follower", "for": "1s"}]}' >s.json
+  $ raftsim run s.json --rules --node ./my.so | pick -o '^FAILED: the rule [a-z_]*'
+  FAILED: the rule leader_replicates
+  [1]

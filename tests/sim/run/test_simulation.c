@@ -675,7 +675,10 @@ Test(simulation, clients_who_are_told_old_things_are_found_at_the_end)
         rig_run_until(rig, 2000000);
         struct sim_checker *checker =
             sim_checker_new(cluster->tree, cluster->memberships, cluster->n);
-        uint64_t judged = sim_run_check_history(cluster, rig->clients, checker);
+        bool is_undecided = true;
+        uint64_t judged = sim_run_check_history(cluster, rig->clients, checker,
+                                                &is_undecided);
+        cr_expect(!is_undecided);
         const struct sim_violation *violation = sim_checker_violation(checker);
         cr_expect_gt(judged, 100);
         cr_expect_eq(violation != NULL, cases[i].violated);
@@ -684,7 +687,9 @@ Test(simulation, clients_who_are_told_old_things_are_found_at_the_end)
             cr_expect_not_null(strstr(violation->text, "key k"), "%s",
                                violation->text);
         }
-        cr_expect_eq(sim_run_check_history(cluster, rig->clients, NULL), 0);
+        cr_expect_eq(
+            sim_run_check_history(cluster, rig->clients, NULL, &is_undecided),
+            0);
         sim_checker_free(checker);
         rig_free(rig);
     }

@@ -32,6 +32,12 @@ bool baseline_predates(const struct baseline *baseline, const char *scenario)
            !strvec_has(&baseline->scenarios, scenario);
 }
 
+bool baseline_predates_rule(const struct baseline *baseline, const char *name)
+{
+    return (baseline->version < 3 && failure_is_own_miss(name)) ||
+           format_1_predates_rule(baseline, name);
+}
+
 const struct baseline_check *
 baseline_find_check(const struct baseline_entry *entry,
                     const struct finding *finding)

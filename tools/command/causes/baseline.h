@@ -94,6 +94,9 @@ void baseline_clear(struct baseline *baseline);
  * not changed. */
 bool baseline_predates(const struct baseline *baseline, const char *scenario);
 
+/* Returns whether its format cannot list this among its `broken_rules`. */
+bool baseline_predates_rule(const struct baseline *baseline, const char *name);
+
 /* Returns the entry's counts for the check that the finding fails, or NULL. */
 const struct baseline_check *
 baseline_find_check(const struct baseline_entry *entry,

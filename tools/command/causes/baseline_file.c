@@ -349,6 +349,9 @@ static bool read_file(struct baseline *baseline, const cJSON *object)
     }
     if (baseline->scenarios.count == 0) {
         supply_scenarios(baseline);
+    } else if (!strvec_has(&baseline->scenarios, "test/churn")) {
+        return refuse(baseline, "", "scenarios",
+                      "this is not a list that raftsim wrote; remove it");
     }
     JSON_FOR_EACH (item, json_member(object, "causes")) {
         if (!read_entry(baseline, item)) {

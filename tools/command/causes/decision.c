@@ -3,7 +3,6 @@
 #include <assert.h>
 #include <stddef.h>
 
-#include "tools/command/causes/format_1.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/failure/failed_run.h"
 #include "tools/command/failure/failure.h"
@@ -87,7 +86,7 @@ void decision_judge(const struct findings *findings, struct finding *finding,
         if (!is_identical && !criteria->accepts_all &&
             !strvec_has(old_rules, rule) &&
             !(has_baseline(criteria) &&
-              format_1_predates_rule(criteria->baseline, rule))) {
+              baseline_predates_rule(criteria->baseline, rule))) {
             strvec_add(&finding->new_rules, "%s", rule);
         }
     }
@@ -195,8 +194,8 @@ struct decision decision_make(struct findings *findings,
     assert(account->asked == 0 || account->asked == made + account->not_made);
     assert(account->untested <= made);
 
-    uint64_t ended_runs = 0;
-    uint64_t waived_runs = 0;
+    uint64_t ended_runs = account->waived;
+    uint64_t waived_runs = account->waived;
     bool has_stopped_run = false;
     for (size_t i = 0; i < findings->count; i++) {
         struct finding *finding = &findings->items[i];

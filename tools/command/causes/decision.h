@@ -15,6 +15,8 @@ struct run_account {
     uint64_t asked;    /* It is 0 if no number of runs was asked for. */
     uint64_t not_made; /* The result names these. */
     uint64_t untested; /* Made, but the Raft lacks what their scenario needs. */
+    uint64_t
+        waived; /* Ended by a waived check that is not among the findings. */
 };
 
 /* All that a decision depends on besides the runs. */

@@ -40,11 +40,8 @@ enum test_result test_result_of(const struct failure *failure)
 
 void finding_note_broken_rules(struct finding *finding)
 {
-    const struct failed_run *run = &finding->example.run;
-    for (uint32_t i = 0; i < run->n_rule_violations; i++) {
-        strvec_add(&finding->broken_rules, "%s", run->rule_violations[i].rule);
-    }
-    strvec_sort(&finding->broken_rules);
+    strvec_free(&finding->broken_rules);
+    finding->broken_rules = failed_run_breaches(&finding->example.run);
 }
 
 bool finding_is_known(const struct finding *finding)
@@ -257,8 +254,9 @@ static bool is_same_finding(const struct finding *a, const struct finding *b)
         return false;
     }
     return a->may_be_old ? has_same_evidence(a, b)
-                         : identity_fits(&a->identity, &b->identity) ||
-                               identity_fits(&b->identity, &a->identity);
+                         : a->is_allowed == b->is_allowed &&
+                               (identity_fits(&a->identity, &b->identity) ||
+                                identity_fits(&b->identity, &a->identity));
 }
 
 static void join_broken_rules(struct strvec *rules, const struct strvec *more)

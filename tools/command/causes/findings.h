@@ -179,7 +179,8 @@ struct finding finding_of_run(const struct failed_run *run,
                               const char *scenario, uint32_t topic,
                               uint32_t n_topics);
 
-/* Sets `broken_rules` from the finding's run. */
+/* Sets `broken_rules` from the finding's run. A missed expectation counts as a
+ * rule, so that an old failure later in the run does not excuse it. */
 void finding_note_broken_rules(struct finding *finding);
 
 /* Returns whether the finding is accepted as old. */

@@ -114,7 +114,9 @@ void known_add_standing(struct sim_text *text, const struct finding *finding)
         break;
     case STANDING_NEW_RULE:
         sim_text_put(&reason,
-                     "its runs also break a rule that was kept before, ");
+                     finding->new_rules.items[0][0] == '/'
+                         ? "its runs also miss what was met before, "
+                         : "its runs also break a rule that was kept before, ");
         strvec_enumerate(&reason, &finding->new_rules);
         break;
     case STANDING_NEW_HARM:
@@ -180,6 +182,17 @@ static bool is_renamed(const struct finding *finding)
            identity_is_alike(&finding->former_identity, &finding->identity);
 }
 
+static void add_excused_misses(struct strvec *missed,
+                               const struct finding *finding)
+{
+    for (size_t i = 0; i < finding->broken_rules.count; i++) {
+        const char *name = finding->broken_rules.items[i];
+        if (finding_is_known(finding) && failure_is_own_miss(name)) {
+            add_once(missed, name);
+        }
+    }
+}
+
 struct strvec known_notes(const struct findings *findings)
 {
     struct strvec notes = {0};
@@ -192,6 +205,7 @@ struct strvec known_notes(const struct findings *findings)
     struct strvec survived = {0};
     struct strvec renamed = {0};
     struct strvec untraced = {0};
+    struct strvec missed = {0};
     for (size_t i = 0; i < findings->count; i++) {
         const struct finding *finding = &findings->items[i];
         for (size_t k = 0; !finding->may_be_old && k < finding->new_rules.count;
@@ -206,6 +220,7 @@ struct strvec known_notes(const struct findings *findings)
             finding->example.run.examined.comparison != COMPARISON_IDENTICAL) {
             add_once(&untraced, finding->id.what);
         }
+        add_excused_misses(&missed, finding);
         if (is_renamed(finding)) {
             add_once(&renamed, finding->identity.parts[IDENTITY_FUNCTION]);
         }
@@ -215,6 +230,7 @@ struct strvec known_notes(const struct findings *findings)
                       ? "The other build was not seen to break "
                       : "The baseline has no run that breaks ",
                   &new_rules, ".");
+    add_list_note(&notes, "Runs with old causes have missed ", &missed, ".");
     add_list_note(&notes, "Runs went on after old violations of ", &survived,
                   ". Those can hide a new one at the same kind of message.");
     add_list_note(

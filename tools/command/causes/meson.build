@@ -3,6 +3,7 @@ command_sources += files(
   'baseline_file.c',
   'baseline_update.c',
   'decision.c',
+  'file_probe.c',
   'findings.c',
   'format_1.c',
   'grouping.c',

@@ -1,6 +1,6 @@
 /* Only a file that both builds load can be the wrong one. Most such files are
  * the system's, so a refusal needs evidence: the other build has its own copy
- * with other contents, or it has no code that differs from this build's. */
+ * with other contents, or it differs from this build in nothing else. */
 #include "tools/command/causes/other_files.h"
 
 #include <stdint.h>
@@ -159,15 +159,24 @@ static bool find_roots(struct comparison *comparison)
     return has_roots;
 }
 
-/* Returns whether the file is in this build's project. If one project lies
- * within the other, the inner one owns its files. */
+/* A search path may well be meant to replace a library of the system. */
+static bool is_of_project(const char *path)
+{
+    return !begins_with(path, "/usr/lib") && !begins_with(path, "/lib");
+}
+
+/* If one project lies within the other, the inner one owns its files. */
+static bool is_below(const char *path, const char *root, const char *other_root)
+{
+    return begins_with(path, root) && is_of_project(path) &&
+           !(begins_with(path, other_root) &&
+             strlen(other_root) > strlen(root));
+}
+
 static bool is_of_this_build(const struct comparison *comparison,
                              const char *path)
 {
-    return begins_with(path, comparison->root) &&
-           !begins_with(path, "/usr/lib") && !begins_with(path, "/lib") &&
-           !(begins_with(path, comparison->other_root) &&
-             strlen(comparison->other_root) > strlen(comparison->root));
+    return is_below(path, comparison->root, comparison->other_root);
 }
 
 /* --- the other build's own copies ----------------------------------------- */
@@ -175,14 +184,15 @@ static bool is_of_this_build(const struct comparison *comparison,
 static void note_if_copy(struct comparison *comparison, const char *path)
 {
     for (size_t i = 0; i < comparison->shared.count; i++) {
-        if (have_same_name(comparison->shared.items[i], path)) {
+        if (have_same_name(comparison->shared.items[i], path) &&
+            access(path, R_OK) == 0) {
             strvec_add(&comparison->copies, "%s", path);
             return;
         }
     }
 }
 
-/* Searches the nearest folders first, and neither hidden ones nor links. */
+/* Searches the nearest folders first, and follows no link to one. */
 static void find_copies(struct comparison *comparison)
 {
     struct strvec folders = {0};
@@ -196,31 +206,36 @@ static void find_copies(struct comparison *comparison)
         for (size_t k = 0; k < names.count; k++) {
             char *path = sim_format("%s%s", folders.items[i], names.items[k]);
             struct stat status;
-            bool is_seen =
-                names.items[k][0] != '.' && lstat(path, &status) == 0;
-            if (is_seen && S_ISDIR(status.st_mode)) {
-                strvec_add(&folders, "%s/", path);
-            } else if (is_seen && S_ISREG(status.st_mode)) {
+            if (lstat(path, &status) != 0 || !S_ISDIR(status.st_mode)) {
                 note_if_copy(comparison, path);
+            } else if (strcmp(names.items[k], ".git") != 0 &&
+                       names.items[k][strspn(names.items[k], ".")] != '\0') {
+                strvec_add(&folders, "%s/", path);
             }
             free(path);
         }
         n_names += names.count;
         strvec_free(&names);
     }
+    if (n_names >= MAX_NAMES) {
+        complain("warning: %s has too many files to search it for the other "
+                 "build's own libraries",
+                 comparison->other_root);
+    }
     strvec_free(&folders);
 }
 
 /* A file outside both projects may have been installed from this one. That
- * project then has a file in the place of the other's copy. */
+ * project then has a changed file in the place of the other's copy. */
 static bool is_copy_of(const struct comparison *comparison, const char *copy,
                        const char *file)
 {
     char *counterpart = sim_format("%s%s", comparison->root,
                                    copy + strlen(comparison->other_root));
     bool is =
-        have_same_name(file, copy) &&
-        (is_of_this_build(comparison, file) || access(counterpart, F_OK) == 0);
+        have_same_name(file, copy) && (is_of_this_build(comparison, file) ||
+                                       (access(counterpart, F_OK) == 0 &&
+                                        !have_same_bytes(copy, counterpart)));
     free(counterpart);
     return is;
 }
@@ -229,6 +244,15 @@ static bool is_copy_of(const struct comparison *comparison, const char *copy,
 static const char *unused_copy(const struct comparison *comparison,
                                const char *file)
 {
+    const struct loaded_build *other = comparison->other;
+    for (size_t i = 0; i < other->own_files.count; i++) {
+        const char *own = other->own_files.items[i];
+        if (have_same_name(file, own) && !strvec_has(&other->files, own) &&
+            is_of_project(own) && !have_same_bytes(file, own)) {
+            return own;
+        }
+    }
+
     const char *unused = NULL;
     for (size_t i = 0; i < comparison->copies.count; i++) {
         const char *copy = comparison->copies.items[i];
@@ -303,30 +327,76 @@ static bool has_equal_copy(const struct comparison *comparison,
     return has;
 }
 
+/* Returns whether the file has changed since the other build's own files did.
+ */
+static bool is_newer_than_other(const struct comparison *comparison,
+                                const char *file)
+{
+    const struct strvec *files = &comparison->other->files;
+    struct stat shared;
+    bool is_newer = stat(file, &shared) == 0;
+    for (size_t i = 0; i < files->count && is_newer; i++) {
+        struct stat own;
+        is_newer = strvec_has(&comparison->shared, files->items[i]) ||
+                   (stat(files->items[i], &own) == 0 &&
+                    own.st_mtime < shared.st_mtime);
+    }
+    return is_newer;
+}
+
 /* A file of this project that the other has no copy of may be a dependency of
  * both, or the very code that has changed. */
 static bool check_borrowed(const struct comparison *comparison)
 {
     bool is_same = has_only_code_of(comparison->here, comparison->other) &&
                    has_only_code_of(comparison->other, comparison->here);
+    const char *first = NULL;
+    size_t count = 0;
     for (size_t i = 0; i < comparison->shared.count; i++) {
         const char *file = comparison->shared.items[i];
         if (!is_of_this_build(comparison, file) ||
             has_equal_copy(comparison, file)) {
             continue;
         }
-        if (is_same) {
-            return refuse(comparison, file, "and has no other code");
+        if (is_same && is_newer_than_other(comparison, file)) {
+            return refuse(comparison, file,
+                          "although that file is newer than itself");
         }
-        complain("warning: both builds load %s, so a defect in that file "
-                 "counts as old",
-                 file);
+        first = count++ == 0 ? file : first;
+    }
+
+    if (count > 0) {
+        complain("warning: both builds load %s%s, where a defect counts as old",
+                 first,
+                 count > 1 ? sim_phrase(" and %s",
+                                        sim_count(count - 1, "other file").text)
+                                 .text
+                           : "");
     }
     if (is_same) {
         complain("warning: the files of code that both builds were seen to "
                  "load have the same contents");
     }
     return true;
+}
+
+void other_files_warn_if_borrowing(const struct loaded_build *here,
+                                   const struct loaded_build *other)
+{
+    struct comparison comparison = {.here = here, .other = other};
+    bool goes_on = find_roots(&comparison) &&
+                   !begins_with(comparison.root, comparison.other_root);
+    for (size_t i = 0; i < here->files.count && goes_on; i++) {
+        const char *file = here->files.items[i];
+        if (is_below(file, comparison.other_root, comparison.root)) {
+            complain("warning: the build under test loads %s, which is in the "
+                     "other build's folder",
+                     file);
+            goes_on = false;
+        }
+    }
+    free(comparison.root);
+    free(comparison.other_root);
 }
 
 bool other_files_check(const struct loaded_build *here,

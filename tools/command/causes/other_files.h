@@ -11,10 +11,16 @@
 struct loaded_build {
     const char *node;    /* The value of --node or of --against. */
     struct strvec files; /* The real paths of what it was seen to load. */
+    /* Only for the other build: what it loads without the search paths. */
+    struct strvec own_files;
 };
 
 /* Warns if two values of --node name the same Raft, and returns whether so. */
 bool other_files_warn_if_same(const char *node, const char *against);
+
+/* Warns if this build loads a file from the project of the other one. */
+void other_files_warn_if_borrowing(const struct loaded_build *here,
+                                   const struct loaded_build *other);
 
 /* Returns false, after naming the file, if the other build loads code of this
  * one. It warns of a doubt that it cannot settle. */

@@ -165,13 +165,19 @@ static void take_failure(struct search *search, size_t item,
                          const struct failed_run *failure)
 {
     struct other_build *other = &search->findings->other;
-    for (uint32_t i = 0; i < failure->n_rule_violations; i++) {
-        const char *rule = failure->rule_violations[i].rule;
-        if (!strvec_has(&other->broken_rules, rule)) {
-            strvec_add(&other->broken_rules, "%s", rule);
+    /* Some further seed is bound to miss a deadline. That does not excuse a
+     * miss which came before the goal's violation. */
+    bool counts_misses =
+        search->goal == NULL || search->goal->id.type == FAILURE_EXPECTATION;
+    struct strvec rules = failed_run_breaches(failure);
+    for (size_t i = 0; i < rules.count; i++) {
+        if ((counts_misses || !failure_is_own_miss(rules.items[i])) &&
+            !strvec_has(&other->broken_rules, rules.items[i])) {
+            strvec_add(&other->broken_rules, "%s", rules.items[i]);
             strvec_sort(&other->broken_rules);
         }
     }
+    strvec_free(&rules);
 
     for (size_t i = 0; i < search->findings->count; i++) {
         struct finding *finding = &search->findings->items[i];

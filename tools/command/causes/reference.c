@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "tools/command/causes/file_probe.h"
 #include "tools/command/causes/format_1.h"
 #include "tools/command/causes/other_files.h"
 #include "tools/command/cli/option_types.h"
@@ -132,6 +133,19 @@ static bool recheck_entries(struct reference *reference,
     return good;
 }
 
+/* Even without a failure, a pass is void if this build runs the other's code.
+ */
+static void check_own_files(const struct reference *reference,
+                            const struct tracer *tracer)
+{
+    struct loaded_build here = {.node = run_request_node(tracer->request)};
+    const struct loaded_build other = {.node = reference->examiner.against};
+    if (file_probe_run(tracer, here.node, NULL, &here.files)) {
+        other_files_warn_if_borrowing(&here, &other);
+    }
+    strvec_free(&here.files);
+}
+
 bool reference_begin(struct reference *reference, const struct tracer *tracer,
                      struct findings *findings)
 {
@@ -139,6 +153,7 @@ bool reference_begin(struct reference *reference, const struct tracer *tracer,
         findings->other.node = sim_strdup(reference->examiner.against);
         reference->has_checked_files = other_files_warn_if_same(
             run_request_node(tracer->request), reference->examiner.against);
+        check_own_files(reference, tracer);
     }
     format_1_repeat_entries(&reference->baseline, tracer, &reference->examiner);
     return recheck_entries(reference, tracer);
@@ -256,58 +271,21 @@ static bool store_run(const struct tracer *tracer, struct finding *finding)
     return stored->scenario != NULL;
 }
 
-struct file_probe {
-    struct plan plan;
-    struct loaded_build builds[2]; /* They take turns in the plan's items. */
-};
-
-static void take_files(struct plan *self, const struct plan_batch *batch,
-                       struct driver *driver)
-{
-    (void)driver;
-    struct strvec *files =
-        &((struct file_probe *)self)->builds[batch->item % 2].files;
-    for (size_t i = 0; i < batch->n_outcomes; i++) {
-        const struct strvec *seen = &batch->outcomes[i].sources;
-        for (size_t k = 0; k < seen->count; k++) {
-            if (!strvec_has(files, seen->items[k])) {
-                strvec_add(files, "%s", seen->items[k]);
-            }
-        }
-    }
-}
-
-/* Lets both builds start their nodes, and then make the first run of the
- * search. The latter shows files that are loaded late, but a node may die in
- * it. Returns false after printing an error. */
+/* Returns false after printing an error. */
 static bool check_files(const struct reference *reference,
                         const struct tracer *tracer)
 {
-    struct plan_item items[4] = {tracer_item_of_text(
-        tracer, "{\"nodes\": 3, \"duration\": \"1ms\"}", (struct seeds){1, 1})};
-    struct file_probe probe = {tracer_plan(tracer),
-                               {{.node = run_request_node(tracer->request)},
-                                {.node = reference->examiner.against}}};
-    items[0].request.portable = true;
-    items[1] = items[0];
-    items[2] = items[3] = reference->log[0].item;
-    for (size_t i = 0; i < 4; i++) {
-        struct run_request *request = &items[i].request;
-        request->node = probe.builds[i % 2].node;
-        request->seeds.range.last = request->seeds.range.first;
-        request->sources = request->lines = true;
-        request->identify = request->keep_going = request->by_message = false;
-        request->failures = NULL;
-        items[i].examiner = NULL;
-    }
-
-    probe.plan.items = items;
-    probe.plan.n_items = 4;
-    probe.plan.take = take_files;
-    bool good = items[0].path != NULL && plan_run(&probe.plan) == DRIVER_DONE &&
-                other_files_check(&probe.builds[0], &probe.builds[1]);
-    strvec_free(&probe.builds[0].files);
-    strvec_free(&probe.builds[1].files);
+    const struct plan_item *first = &reference->log[0].item;
+    struct loaded_build here = {.node = run_request_node(tracer->request)};
+    struct loaded_build other = {.node = reference->examiner.against};
+    bool good =
+        file_probe_run(tracer, here.node, first, &here.files) &&
+        file_probe_run(tracer, other.node, first, &other.files) &&
+        file_probe_run_without_paths(tracer, other.node, &other.own_files) &&
+        other_files_check(&here, &other);
+    strvec_free(&here.files);
+    strvec_free(&other.files);
+    strvec_free(&other.own_files);
     return good;
 }
 

@@ -17,6 +17,7 @@ static const size_t texts[] = {
     offsetof(struct failed_run, headline),
     offsetof(struct failed_run, detail),
     offsetof(struct failed_run, unmet),
+    offsetof(struct failed_run, missed),
     offsetof(struct failed_run, last_steps),
     offsetof(struct failed_run, diagnosis),
     offsetof(struct failed_run, repro_command),
@@ -32,6 +33,19 @@ static char **text_at(const struct failed_run *run, size_t i)
 struct failed_run failed_run_new(void)
 {
     return failed_run_copy(&(struct failed_run){.seed = 0});
+}
+
+struct strvec failed_run_breaches(const struct failed_run *run)
+{
+    struct strvec names = {0};
+    for (uint32_t i = 0; i < run->n_rule_violations; i++) {
+        strvec_add(&names, "%s", run->rule_violations[i].rule);
+    }
+    for (const char *at = run->missed; *at != '\0'; at = strchr(at, ' ') + 1) {
+        strvec_add(&names, "%.*s", (int)strcspn(at, " "), at);
+    }
+    strvec_sort(&names);
+    return names;
 }
 
 struct failed_run failed_run_copy(const struct failed_run *run)

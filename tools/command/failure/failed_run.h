@@ -57,6 +57,7 @@ struct failed_run {
     char *headline;      /* Short title of a violation. */
     char *detail;        /* A violation, a difference or a stack in full. */
     char *unmet;         /* Message of the last unmet expectation. */
+    char *missed;        /* Each failure_is_own_miss() pointer, and a space. */
     char *last_steps;    /* Lines of the trace before a death. */
     char *diagnosis;     /* That of a death or of --identify, as JSON. */
     char *repro_command; /* Command that reproduces the run. */
@@ -65,6 +66,10 @@ struct failed_run {
 
 /* Returns a summary in which nothing is known. */
 struct failed_run failed_run_new(void);
+
+/* Returns, sorted, the names of the rules that it has broken and the JSON
+ * pointers of the expectations that it has missed. The caller frees them. */
+struct strvec failed_run_breaches(const struct failed_run *run);
 
 /* Returns a copy without `saved_path`. */
 struct failed_run failed_run_copy(const struct failed_run *run);

@@ -172,6 +172,13 @@ const char *failure_check_name(const struct failure *failure)
     return failure->check[0] != '\0' ? failure->check : failure_name(failure);
 }
 
+bool failure_is_own_miss(const char *pointer)
+{
+    return strncmp(pointer, "/expect/", strlen("/expect/")) == 0 &&
+           strcmp(pointer, "/expect/violation") != 0 &&
+           strcmp(pointer, "/expect/keeps_rules") != 0;
+}
+
 bool failure_is_allowed(const struct failure *failure,
                         const struct strvec *names)
 {
@@ -181,6 +188,11 @@ bool failure_is_allowed(const struct failure *failure,
     if (failure->type == FAILURE_EXPECTATION) {
         return strvec_has(names, failure->rule) && failure->n_unmet == 1 &&
                failure->unmet[0].demand == DEMAND_RULES;
+    }
+    /* To waive a stall is to accept that nothing happens in time. */
+    if (failure->follows_miss && !failure_is_stall(failure) &&
+        !strvec_has(names, "expectation")) {
+        return false;
     }
     return strvec_has(names, failure->check) ||
            strvec_has(names, failure->kind) ||

@@ -95,9 +95,14 @@ struct failure {
     char site[FAILURE_SITE_SIZE]; /* Where an adapter died, or "". */
     bool is_crash;                /* The node is a program, and has crashed. */
     bool may_be_any_crash;        /* From an old file; equals every crash. */
+    bool follows_miss; /* It is a violation after a missed expectation. */
     struct failure_expectation unmet[SIM_MAX_UNMET]; /* Missed expectations. */
     uint32_t n_unmet; /* 0 for other types, or if they are unknown. */
 };
+
+/* Returns whether the unmet expectation at this JSON pointer is a failure of
+ * its own, and not just another name for a violation or a broken rule. */
+bool failure_is_own_miss(const char *pointer);
 
 enum failure_type failure_type_of(const struct sim_result *result);
 

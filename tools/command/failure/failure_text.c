@@ -151,6 +151,10 @@ void failure_of(struct failure *failure, const struct sim_result *result,
     } else {
         init_failure(failure, type, type_names[type], "", "");
     }
+    for (uint32_t i = 0; type == FAILURE_VIOLATION && i < result->n_unmet;
+         i++) {
+        failure->follows_miss |= failure_is_own_miss(result->unmet[i].pointer);
+    }
     if (type == FAILURE_EXPECTATION) {
         for (; failure->n_unmet < result->n_unmet; failure->n_unmet++) {
             failure->unmet[failure->n_unmet] =

@@ -12,8 +12,9 @@
 /* No node is running, so a pointer on the stack or in a register is stale. */
 #define LSAN_OPTIONS "use_stacks=0:use_registers=0"
 
-/* The report has to list each block of each leak. */
-#define LSAN_REPORT_OPTIONS "report_objects=1:max_leaks=0"
+/* The report has to list each block of each leak, which needs its stack. */
+#define LSAN_REPORT_OPTIONS                                                    \
+    "report_objects=1:max_leaks=0:malloc_context_size=30"
 
 /* ASan keeps so many frames by default. */
 #define LSAN_MAX_FRAMES 30u

@@ -147,6 +147,20 @@ static void read_rule_violations(const cJSON *list, struct failed_run *failure)
     }
 }
 
+static void read_misses(const cJSON *unmet, struct failed_run *failure)
+{
+    struct sim_text missed = {0};
+    JSON_FOR_EACH (item, unmet) {
+        const char *pointer = json_text_or_empty(item, "pointer");
+        if (failure_is_own_miss(pointer)) {
+            sim_text_add(&missed, "%s ", pointer);
+        }
+    }
+    failure->id.follows_miss =
+        failure->id.type == FAILURE_VIOLATION && missed.size > 0;
+    failed_run_set(&failure->missed, missed.bytes);
+}
+
 static bool read_failure(const cJSON *line, const char *verdict,
                          struct failed_run *failure)
 {
@@ -180,6 +194,7 @@ static bool read_failure(const cJSON *line, const char *verdict,
                                              failure->headline);
     }
     read_rule_violations(json_member(line, "breaches"), failure);
+    read_misses(unmet, failure);
     failure->is_survived = cJSON_IsTrue(json_member(line, "continues"));
     failure->survived_at = sim_message_mask(json_text(line, "continues_at"));
     if (cJSON_IsTrue(json_member(line, "diagnosed"))) {

@@ -19,6 +19,8 @@ static struct {
 void sources_watch(void)
 {
     sources.is_watching = true;
+    setenv("RAFTSIM_SOURCES", "1",
+           1); /* Python's kit then names each module. */
 }
 
 /* Returns whether the real path is `own` or lies below that. Frees `own`. */

@@ -10,7 +10,7 @@
 #include "tools/command/cli/strvec.h"
 #include "tools/command/program/lines.h"
 
-/* Until this is called, sources_note_process() does nothing. */
+/* Call it before the node is loaded. Otherwise nothing is noted. */
 void sources_watch(void);
 
 /* Notes what a node's process and its descendants have mapped as code. */

@@ -7,6 +7,7 @@
 #include "sim/base/bisect.h"
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "sim/rules/rules.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/runner/other_rafts.h"
 
@@ -247,6 +248,19 @@ uint64_t remark_counts_allowed(const struct remark_counts *counts)
     return runs;
 }
 
+uint64_t remark_counts_ended_by_waiver(const struct remark_counts *counts)
+{
+    uint64_t runs = 0;
+    for (size_t i = 0; i < counts->count; i++) {
+        const struct remark_count *item = &counts->items[i];
+        /* A run goes on after a broken rule or a missed expectation. */
+        bool goes_on = sim_rule_named(item->pointer) != NULL ||
+                       strcmp(item->pointer, "expectation") == 0;
+        runs += item->kind == SIM_REMARK_ALLOWED && !goes_on ? item->seeds : 0;
+    }
+    return runs;
+}
+
 const char *remark_counts_unmet_need(const struct remark_counts *counts)
 {
     for (size_t i = 0; i < counts->count; i++) {
@@ -257,14 +271,27 @@ const char *remark_counts_unmet_need(const struct remark_counts *counts)
     return NULL;
 }
 
+bool remark_is_of_expectation(const char *pointer)
+{
+    return strncmp(pointer, "/expect/", strlen("/expect/")) == 0;
+}
+
+bool remark_is_of_substitute(const char *pointer)
+{
+    return strcmp(pointer, "/" OTHER_RAFTS_KEY "/otherwise") == 0;
+}
+
 /* A single run says what each value has become. */
 static void print_adapted(const struct remark_counts *counts, const char *path,
                           FILE *out)
 {
     struct strvec pointers = {0};
     for (size_t i = 0; i < counts->count; i++) {
-        if (counts->items[i].kind == SIM_REMARK_ADAPTED) {
-            strvec_add(&pointers, "%s", counts->items[i].pointer);
+        const struct remark_count *item = &counts->items[i];
+        if (remark_is_of_substitute(item->pointer)) {
+            fprintf(out, "%s: %s\n", path, item->text);
+        } else if (item->kind == SIM_REMARK_ADAPTED) {
+            strvec_add(&pointers, "%s", item->pointer);
         }
     }
     if (pointers.count > 0) {
@@ -276,26 +303,40 @@ static void print_adapted(const struct remark_counts *counts, const char *path,
     strvec_free(&pointers);
 }
 
+static void print_caveat(const struct remark_count *item, uint64_t runs,
+                         const char *path, FILE *out)
+{
+    struct sim_phrase count = sim_count(item->seeds, "run");
+    bool is_in_all = item->seeds >= runs;
+    if (item->kind == SIM_REMARK_ALLOWED) {
+        fprintf(out,
+                "%s: waived by --allow: %s, in %s, first with seed %" PRIu64
+                "\n",
+                path, item->pointer, count.text, item->first);
+    } else if (item->kind == SIM_REMARK_UNCONFIRMED) {
+        fprintf(out, "%s, in %s: %s\n", path, count.text, item->text);
+    } else if (remark_counts_prefix(item->kind)[0] != '\0') {
+        fprintf(out, "%s: %s was not checked in %s, because %s\n", path,
+                item->pointer, count.text, item->text);
+    } else if (item->kind == SIM_REMARK_NEVER_STRUCK && !is_in_all &&
+               remark_is_of_expectation(item->pointer)) {
+        fprintf(out,
+                "%s: %s was not checked in %s, first with seed %" PRIu64 "\n",
+                path, item->pointer, count.text, item->first);
+    } else if (item->kind == SIM_REMARK_SURVIVED ||
+               item->kind == SIM_REMARK_PILED_UP ||
+               item->kind == SIM_REMARK_LATE_CAMPAIGN ||
+               (item->kind == SIM_REMARK_OPTIONAL && is_in_all)) {
+        fprintf(out, "%s: %s, in %s: %s\n", path, item->pointer, count.text,
+                item->text);
+    }
+}
+
 void remark_counts_print_caveats(const struct remark_counts *counts,
-                                 const char *path, FILE *out)
+                                 uint64_t runs, const char *path, FILE *out)
 {
     for (size_t i = 0; i < counts->count; i++) {
-        const struct remark_count *item = &counts->items[i];
-        if (item->kind == SIM_REMARK_ALLOWED) {
-            fprintf(out,
-                    "%s: waived by --allow: %s, in %s, first with seed %" PRIu64
-                    "\n",
-                    path, item->pointer, sim_count(item->seeds, "run").text,
-                    item->first);
-        } else if (item->kind == SIM_REMARK_UNCONFIRMED) {
-            fprintf(out, "%s, in %s: %s\n", path,
-                    sim_count(item->seeds, "run").text, item->text);
-        } else if (item->kind == SIM_REMARK_DROPPED ||
-                   item->kind == SIM_REMARK_NOT_CHECKED) {
-            fprintf(out, "%s: %s was not checked in %s, because %s\n", path,
-                    item->pointer, sim_count(item->seeds, "run").text,
-                    item->text);
-        }
+        print_caveat(&counts->items[i], runs, path, out);
     }
     print_adapted(counts, path, out);
 }

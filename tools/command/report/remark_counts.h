@@ -64,15 +64,23 @@ void remark_counts_print_briefly(const struct remark_counts *counts,
  * remark SIM_REMARK_ALLOWED, whose `pointer` names the check that failed. */
 uint64_t remark_counts_allowed(const struct remark_counts *counts);
 
+/* Returns how many of those ended at their failure. */
+uint64_t remark_counts_ended_by_waiver(const struct remark_counts *counts);
+
 /* Returns the text of the remark that the node lacks what the scenario needs,
  * or NULL if there is none. */
 const char *remark_counts_unmet_need(const struct remark_counts *counts);
 
-/* Prints a line for each check that was waived in the scenario at `path`, and
- * for each expectation that was not checked. It also says what was changed for
- * the Raft, and if the passes of a shrunk scenario are unconfirmed. */
+/* These return whether a JSON pointer is that of an expectation, and that of
+ * the scenario which runs in the place of the user's. */
+bool remark_is_of_expectation(const char *pointer);
+bool remark_is_of_substitute(const char *pointer);
+
+/* Prints what `runs` runs of the scenario at `path` have waived, gone on after,
+ * left unchecked or changed for the Raft, and the optional steps that none has
+ * made. It also says if the passes of a shrunk scenario are unconfirmed. */
 void remark_counts_print_caveats(const struct remark_counts *counts,
-                                 const char *path, FILE *out);
+                                 uint64_t runs, const char *path, FILE *out);
 
 void remark_counts_clear(struct remark_counts *counts);
 

@@ -152,6 +152,8 @@ void report_put_expectations(struct sim_json_writer *json,
 
 /* --- other parts ---------------------------------------------------------- */
 
+#define REPORT_NO_CHECKS "CHECKS WERE OFF (--no-checks): nothing was verified."
+
 /* The metrics begin in this column, after two spaces and their labels. */
 #define REPORT_INDENT 17
 

@@ -118,8 +118,7 @@ static bool warn_of_no_checks(FILE *out, const struct report *report)
         return false;
     }
     fputs("\n  ", out);
-    terminal_print(out, TERMINAL_CAUTION,
-                   "CHECKS WERE OFF (--no-checks): nothing was verified.");
+    terminal_print(out, TERMINAL_CAUTION, REPORT_NO_CHECKS);
     fputc('\n', out);
     return true;
 }

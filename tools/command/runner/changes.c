@@ -25,12 +25,16 @@ static bool is_below(const char *pointer, const char *parent)
 }
 
 /* Returns whether the key asks nothing of a run by itself. */
-static bool asks_nothing(const char *pointer)
+static bool asks_nothing(const char *pointer, const cJSON *value)
 {
     const char *key = strrchr(pointer, '/') + 1;
     bool is_of_window = is_below(pointer, "/expect/during") &&
                         (strcmp(key, "from") == 0 || strcmp(key, "until") == 0);
-    return is_of_window || strcmp(key, "comment") == 0 ||
+    bool is_no_limit =
+        is_below(pointer, "/expect") &&
+        (cJSON_IsFalse(value) || (strstr(key, "_at_least") != NULL &&
+                                  cJSON_GetNumberValue(value) == 0));
+    return is_of_window || is_no_limit || strcmp(key, "comment") == 0 ||
            strcmp(pointer, "/" OTHER_RAFTS_KEY) == 0;
 }
 
@@ -68,16 +72,24 @@ static void compare(const struct comparison *comparison, const char *pointer,
                     const cJSON *before, const cJSON *after)
 {
     const cJSON *item = cJSON_IsArray(after) ? after->child : NULL;
+    int n_gone = cJSON_IsArray(after)
+                     ? cJSON_GetArraySize(before) - cJSON_GetArraySize(after)
+                     : 0;
     unsigned index = 0;
     JSON_FOR_EACH (own, before) {
-        const cJSON *other =
-            own->string != NULL ? json_member(after, own->string) : item;
+        /* Where a list has become shorter, an item that differs has gone. */
+        bool has_gone = n_gone > 0 && !cJSON_Compare(own, item, true);
+        const cJSON *other = own->string != NULL
+                                 ? json_member(after, own->string)
+                             : has_gone ? NULL
+                                        : item;
         struct sim_phrase below =
             own->string != NULL ? sim_phrase("%s/%s", pointer, own->string)
                                 : sim_phrase("%s/%u", pointer, index);
-        item = item != NULL ? item->next : NULL;
+        n_gone -= has_gone ? 1 : 0;
+        item = item != NULL && !has_gone ? item->next : item;
         index++;
-        if (asks_nothing(below.text) || cJSON_Compare(own, other, true)) {
+        if (asks_nothing(below.text, own) || cJSON_Compare(own, other, true)) {
             continue;
         }
 

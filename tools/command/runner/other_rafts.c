@@ -180,33 +180,15 @@ static cJSON *read_valid_key(const char *bytes, size_t size)
     return key;
 }
 
-static char *apply_key(const cJSON *key, const struct sim_node_type *type,
-                       struct sim_remarks *changes, const char *path,
-                       char *bytes, size_t *size)
-{
-    /* A run with unmet needs is reported as a whole, as not tested. */
-    cJSON *before = changes != NULL && !unmet_needs_any(find_unmet(key, type))
-                        ? settings_tree(bytes, *size)
-                        : NULL;
-    bytes = apply_own_settings(key, path, bytes, size);
-    bytes = bytes != NULL ? relax(key, type, bytes, size) : NULL;
-    if (before != NULL && bytes != NULL) {
-        cJSON *after = settings_tree(bytes, *size);
-        changes_remark(before, after, "\"" OTHER_RAFTS_KEY "\"",
-                       SIM_REMARK_NOT_CHECKED, changes);
-        cJSON_Delete(after);
-    }
-    cJSON_Delete(before);
-    return bytes;
-}
-
+/* Sets `*is_as_asked` if the Raft has what the user's own scenario needs. */
 static char *resolve(const struct sim_node_type *type,
                      struct sim_remarks *changes, const char *path, char *bytes,
-                     size_t *size)
+                     size_t *size, bool *is_as_asked)
 {
     cJSON *key = read_valid_key(bytes, *size);
     const char *substitute = json_text(key, "otherwise");
-    if (substitute != NULL && unmet_needs_any(find_unmet(key, type))) {
+    *is_as_asked = key != NULL && !unmet_needs_any(find_unmet(key, type));
+    if (substitute != NULL && !*is_as_asked) {
         bytes = read_shipped(substitute, path, bytes, size);
         if (bytes != NULL && changes != NULL) {
             sim_remarks_add(changes, SIM_REMARK_ADAPTED,
@@ -219,7 +201,8 @@ static char *resolve(const struct sim_node_type *type,
         key = read_valid_key(bytes, *size);
     }
     if (key != NULL) {
-        bytes = apply_key(key, type, changes, path, bytes, size);
+        bytes = apply_own_settings(key, path, bytes, size);
+        bytes = bytes != NULL ? relax(key, type, bytes, size) : NULL;
     }
     cJSON_Delete(key);
     return bytes;
@@ -237,14 +220,27 @@ static bool is_setting_of_key(const char *setting)
     return is_of_key;
 }
 
-/* Returns whether there are settings, and the scenario is valid with them. */
-static bool fits(const struct strvec *settings, const char *bytes, size_t size)
+/* Returns the scenario with the user's settings, or NULL if they do not fit. */
+static cJSON *tree_as_asked(const struct strvec *settings, const char *bytes,
+                            size_t size)
 {
-    char *changed =
-        settings->count > 0 ? settings_try(settings, bytes, size) : NULL;
-    bool is_valid = changed != NULL;
+    if (settings->count == 0) {
+        return settings_tree(bytes, size);
+    }
+    char *changed = settings_try(settings, bytes, size);
+    cJSON *tree =
+        changed != NULL ? settings_tree(changed, strlen(changed)) : NULL;
     free(changed);
-    return is_valid;
+    return tree;
+}
+
+static void remark_changes(const cJSON *asked, const char *bytes, size_t size,
+                           struct sim_remarks *changes)
+{
+    cJSON *tree = settings_tree(bytes, size);
+    changes_remark(asked, tree, "\"" OTHER_RAFTS_KEY "\"",
+                   SIM_REMARK_NOT_CHECKED, changes);
+    cJSON_Delete(tree);
 }
 
 char *other_rafts_apply(const struct sim_node_type *type,
@@ -264,17 +260,26 @@ char *other_rafts_apply(const struct sim_node_type *type,
     }
 
     bytes = settings_apply(&before, path, bytes, size);
-    bool fit_before = bytes != NULL && fits(&after, bytes, *size);
-    bytes = resolve(type, changes, path, bytes, size);
+    cJSON *asked = bytes != NULL && (changes != NULL || after.count > 0)
+                       ? tree_as_asked(&after, bytes, *size)
+                       : NULL;
+    bool is_as_asked = false;
+    bytes = resolve(type, changes, path, bytes, size, &is_as_asked);
     if (bytes != NULL) {
         bytes = settings_apply(&after, path, bytes, size);
-        if (bytes == NULL && fit_before) {
+        if (bytes == NULL && asked != NULL) {
             complain("the key \"" OTHER_RAFTS_KEY
                      "\" has changed the scenario for this Raft; "
                      "to change it as it is written, add "
                      "--set " OTHER_RAFTS_IGNORED);
         }
     }
+
+    /* A run with unmet needs is reported as a whole, as not tested. */
+    if (bytes != NULL && asked != NULL && changes != NULL && is_as_asked) {
+        remark_changes(asked, bytes, *size, changes);
+    }
+    cJSON_Delete(asked);
     strvec_free(&before);
     strvec_free(&after);
     return bytes;

@@ -28,6 +28,8 @@ const struct field test_verdict_fields[] = {
     {"guesses", FIELD_STRINGS, AT(guesses), FIELD_IF_SET,
      .merge = FIELD_GUESSES},
     {"set", FIELD_STRINGS, AT(set)},
+    {"unchecked_set", FIELD_STRINGS, AT(unchecked_set), FIELD_IF_SET,
+     .merge = FIELD_GUESSES},
     {"left_out", FIELD_STRINGS, AT(left_out), FIELD_IF_SET},
     {"missed_points", FIELD_STRINGS, AT(missed_points), FIELD_IF_SET},
     {"reached_points", FIELD_STRINGS, AT(reached_points), FIELD_IF_SET},

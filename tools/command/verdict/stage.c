@@ -242,6 +242,32 @@ static bool is_preview_due(const struct test *test)
            n_left > PREVIEW_US * n_done / (gone_us + 1);
 }
 
+/* Notes the expectations of --set that a run of the batch has not checked. */
+static void note_unchecked_set(struct test *test,
+                               const struct remark_counts *remarks)
+{
+    struct strvec *keys = &test->verdict.unchecked_set;
+    for (size_t i = 0; i < remarks->count; i++) {
+        const struct remark_count *item = &remarks->items[i];
+        if (!remark_is_of_expectation(item->pointer) ||
+            (item->kind != SIM_REMARK_NOT_CHECKED &&
+             item->kind != SIM_REMARK_NEVER_STRUCK)) {
+            continue;
+        }
+        const char *name = item->pointer + strlen("/expect/");
+        struct sim_phrase key =
+            sim_phrase("expect.%.*s", (int)strcspn(name, "/"), name);
+        for (size_t k = 0; k < test->request.set.count; k++) {
+            const char *setting = test->request.set.items[k];
+            if (strncmp(setting, key.text, strlen(key.text)) == 0 &&
+                !strvec_has(keys, key.text)) {
+                strvec_add(keys, "%s", key.text);
+                strvec_sort(keys);
+            }
+        }
+    }
+}
+
 static void take_batch(struct plan *self, const struct plan_batch *batch,
                        struct driver *driver)
 {
@@ -249,6 +275,9 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
     const struct test_source *source = &stage->sources[batch->item];
     stage->has_cut_batch |=
         batch->n_outcomes <= batch->seeds.last - batch->seeds.first;
+    if (source->file == NULL) {
+        note_unchecked_set(stage->test, &batch->remarks);
+    }
     for (size_t i = 0; i < batch->n_outcomes; i++) {
         bool goes_on = true;
         if (stage->take != NULL) {

@@ -282,6 +282,7 @@ void test_verdict_clear(struct test_verdict *verdict)
     strvec_free(&verdict->substituted);
     strvec_free(&verdict->guesses);
     strvec_free(&verdict->set);
+    strvec_free(&verdict->unchecked_set);
     strvec_free(&verdict->left_out);
     strvec_free(&verdict->missed_points);
     strvec_free(&verdict->reached_points);

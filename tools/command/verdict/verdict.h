@@ -62,11 +62,12 @@ struct test_omitted {
 
 /* A verdict that is all zero is empty. */
 struct test_verdict {
-    char *node;                /* The Raft under test (--node). */
-    struct strvec substituted; /* Stand-in libraries in its build. */
-    struct strvec guesses;     /* What raftsim assumed about the node. */
-    struct strvec set;         /* KEY=VALUE overrides (--set). */
-    struct strvec left_out;    /* Names of scenarios that `set` cannot fit. */
+    char *node;                  /* The Raft under test (--node). */
+    struct strvec substituted;   /* Stand-in libraries in its build. */
+    struct strvec guesses;       /* What raftsim assumed about the node. */
+    struct strvec set;           /* KEY=VALUE overrides (--set). */
+    struct strvec unchecked_set; /* Expectations in `set` that a run skipped. */
+    struct strvec left_out;      /* Names of scenarios that `set` cannot fit. */
     /* Required scenarios of which no run has reached the point; and, while
      * shards are missing, those of which one has. */
     struct strvec missed_points, reached_points;

@@ -240,6 +240,10 @@ static void add_junit_case(struct junit_suite *suite, const struct run *run,
         char *needs = features_describe_needs(run->state->unmet_needs);
         sim_text_put(&one.message, needs);
         free(needs);
+    } else if (!run->runner.simulation.checks) {
+        sim_text_put(&one.text, REPORT_NO_CHECKS);
+    } else if (run->state->limits[0] != '\0') {
+        sim_text_put(&one.text, run->state->limits);
     }
     junit_add(suite, one);
 }
@@ -307,6 +311,9 @@ static enum exit_code load_node_and_run(struct run *run,
     runner->verbose = run->request.verbose;
     runner->numbers_steps = run->request.step_numbers;
     runner->reports_death = !run->request.json;
+    if (run->request.sources) {
+        sources_watch();
+    }
     const char *given_node = run->request.node; /* Loading sets it. */
     enum exit_code code =
         check_files(run, count) &&

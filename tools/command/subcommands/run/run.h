@@ -26,7 +26,8 @@ struct run_state {
     uint64_t n_done, n_passed; /* Counts of the earlier runs. */
     uint64_t n_not_tested;     /* Those of `n_passed` that had unmet needs. */
     struct unmet_needs unmet_needs; /* Those of the last such run. */
-    bool io_failed; /* Whether some output could not be written. */
+    char limits[4096]; /* For JUnit, what the last run has left unchecked. */
+    bool io_failed;    /* Whether some output could not be written. */
 };
 
 struct run {

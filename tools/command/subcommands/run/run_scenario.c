@@ -134,6 +134,10 @@ static void remark_unmet_needs(struct unmet_needs needs,
 void run_print_counts(const struct run *run, uint64_t n_passed, uint64_t n_done,
                       const char *noun)
 {
+    if (!run->runner.simulation.checks) {
+        terminal_print(stdout, TERMINAL_CAUTION, REPORT_NO_CHECKS);
+        putchar('\n');
+    }
     uint64_t n_not_tested = run->state->n_not_tested;
     printf("%" PRIu64 " of %s as expected", n_passed - n_not_tested,
            sim_count(n_done, noun).text);
@@ -164,16 +168,34 @@ enum exit_code run_decide(const struct run *run, uint64_t n_done,
 
 /* --- the run -------------------------------------------------------------- */
 
-static void print_unchecked(const struct report *report)
+/* Returns whether the remark says that less was checked than the file asks. */
+static bool limits_claim(const struct report *report,
+                         const struct sim_remark *remark)
 {
-    const struct sim_expectations *list = report->expectations;
-    printf("%s:\n", input_name(report->path));
-    for (size_t i = 0; i < list->count; i++) {
-        if (list->items[i].result == SIM_EXPECTATION_NOT_CHECKED) {
-            report_print_expectation(&list->items[i], terminal_width(stdout),
-                                     stdout);
+    if (remark->kind == SIM_REMARK_ADAPTED) {
+        return remark_is_of_expectation(remark->pointer) ||
+               remark_is_of_substitute(remark->pointer);
+    }
+    return remark_counts_prefix(remark->kind)[0] != '\0' ||
+           remark->kind == SIM_REMARK_SURVIVED ||
+           remark->kind == SIM_REMARK_OPTIONAL ||
+           (report_lists_as_unchecked(report, remark->pointer) &&
+            !report->outcome->result.violated);
+}
+
+/* Returns a line for each such remark, to be freed, or NULL if there is none.
+ */
+static char *describe_limits(const struct report *report, const char *prefix)
+{
+    struct sim_text text = {0};
+    for (size_t i = 0; i < report->remarks->count; i++) {
+        const struct sim_remark *remark = &report->remarks->items[i];
+        if (limits_claim(report, remark)) {
+            sim_text_add(&text, "%s: %s: %s%s\n", prefix, remark->pointer,
+                         remark_counts_prefix(remark->kind), remark->text);
         }
     }
+    return text.bytes;
 }
 
 /* Even -q says that a regression test has passed without showing a fix, and
@@ -188,9 +210,10 @@ static void print_doubt(const struct report *report)
         char *needs = features_describe_needs(report->unmet_needs);
         printf("%s: %s\n", input_name(report->path), needs);
         free(needs);
-    } else if (report_n_unchecked(report) > 0 &&
-               !report->outcome->result.violated) {
-        print_unchecked(report);
+    } else {
+        char *limits = describe_limits(report, input_name(report->path));
+        fputs(limits != NULL ? limits : "", stdout);
+        free(limits);
     }
     fflush(stdout);
 }
@@ -501,9 +524,6 @@ static enum exit_code run_once(struct run *run, const char *path,
     struct sim_expectations expectations = {.items = NULL};
     struct sim_samples samples = {.commits = 0};
     struct tail tail = {.is_attached = false};
-    if (run->request.sources) {
-        sources_watch();
-    }
     simulation->seed = seed;
     run->runner.remarks = &remarks;
     run->runner.expectations = run_is_brief(run) ? NULL : &expectations;
@@ -556,6 +576,12 @@ static enum exit_code run_once(struct run *run, const char *path,
     report.is_allowed = waive_if_allowed(run, &report, &remarks);
     if (run->remarks != NULL && check_to_survive(run, &report) == 0) {
         remark_counts_add_run(run->remarks, &remarks, seed);
+    }
+    if (run->junit != NULL) {
+        char *limits = describe_limits(&report, input_name(path));
+        snprintf(run->state->limits, sizeof run->state->limits, "%s",
+                 limits != NULL ? limits : "");
+        free(limits);
     }
     guide_learn(run->guide, &outcome.result);
     bool has_repeated = repeat_for_blame(run, &report, &outcome);

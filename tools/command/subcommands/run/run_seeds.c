@@ -238,6 +238,7 @@ static void print_total(const struct seed_loop *loop)
         run->request.failures != NULL ? "listed or saved" : "listed", stdout);
     for (int i = 0; i < loop->n_files; i++) {
         remark_counts_print_caveats(&loop->files[i].remarks,
+                                    count_runs(loop, i),
                                     input_name(loop->files[i].path), stdout);
     }
     run_print_origins(run);

@@ -44,6 +44,21 @@ static void add_untested_parts(struct sim_text *text,
     free(lines);
 }
 
+static void add_caveats(struct sim_text *text,
+                        const struct sweep_scenario *scenario)
+{
+    struct output_capture capture;
+    output_capture_begin(&capture);
+    remark_counts_print_caveats(&scenario->remarks,
+                                ranges_size(&scenario->seeds_run),
+                                scenario->path, capture.file);
+    char *lines = output_capture_end(&capture);
+    if (lines[0] != '\0') {
+        sim_text_put(text, lines);
+    }
+    free(lines);
+}
+
 /* Returns the case with all failures. The message is that of the first. */
 static struct junit_case case_of_scenario(const struct sweep_scenario *scenario,
                                           bool is_untested)
@@ -75,6 +90,8 @@ static struct junit_case case_of_scenario(const struct sweep_scenario *scenario,
     }
     if (is_untested) {
         add_untested_parts(&one.text, scenario);
+    } else if (one.message.size == 0) {
+        add_caveats(&one.text, scenario);
     }
     return one;
 }

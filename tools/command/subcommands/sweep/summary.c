@@ -136,8 +136,10 @@ void sweep_print_summary(const struct sweep_report *report,
         print_scenario(report, i, summary->strict, out);
     }
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
-        remark_counts_print_caveats(&report->scenarios[i].remarks,
-                                    report->scenarios[i].path, out);
+        remark_counts_print_caveats(
+            &report->scenarios[i].remarks,
+            ranges_size(&report->scenarios[i].seeds_run),
+            report->scenarios[i].path, out);
     }
     print_unlisted(report, summary, &duplicates, out);
     sweep_print_causes(report, out);

@@ -33,30 +33,31 @@ static enum exit_code code_of_listed(const struct sweep_report *report,
     return highest;
 }
 
-static uint64_t count_untested_runs(const struct sweep_report *report)
+static struct run_account account_of(const struct sweep_report *report)
 {
-    uint64_t runs = 0;
+    struct run_account account = {.asked = report->runs_asked};
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
         const struct sweep_scenario *scenario = &report->scenarios[i];
         if (remark_counts_unmet_need(&scenario->remarks) != NULL) {
-            runs += ranges_size(&scenario->seeds_run);
+            account.untested += ranges_size(&scenario->seeds_run);
+        } else {
+            account.waived += remark_counts_ended_by_waiver(&scenario->remarks);
         }
     }
-    return runs;
+    return account;
 }
 
 void sweep_decide(struct sweep_report *report, const struct baseline *baseline,
                   bool strict, bool is_incomplete)
 {
-    const struct criteria criteria = {
-        .baseline = baseline,
-        .runs = {.asked = report->runs_asked,
-                 .untested = count_untested_runs(report)},
-        .is_sweep = true,
-        .error_code = report->error_code,
-        .is_shard = report->shards.count > 1,
-        .is_incomplete = is_incomplete,
-        .other_code = code_of_listed(report, strict)};
+    const struct criteria criteria = {.baseline = baseline,
+                                      .runs = account_of(report),
+                                      .is_sweep = true,
+                                      .error_code = report->error_code,
+                                      .is_shard = report->shards.count > 1,
+                                      .is_incomplete = is_incomplete,
+                                      .other_code =
+                                          code_of_listed(report, strict)};
     struct topic_list topics = sweep_topic_list(report);
     report->decision = decision_make(&report->findings, &topics, &criteria);
     findings_sort(&report->findings);

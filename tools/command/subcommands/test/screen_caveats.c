@@ -263,6 +263,15 @@ static void print_node_gaps(const char **label,
 }
 
 /* Prints what these runs have not come to. */
+static int count_newer_scenarios(const struct test_verdict *verdict)
+{
+    int count = 0;
+    for (size_t i = 0; i < verdict->n_omitted; i++) {
+        count += verdict->omitted[i].reason == OMITTED_FOR_BASELINE;
+    }
+    return count;
+}
+
 static void print_run_gaps(const char **label,
                            const struct test_verdict *verdict, FILE *out)
 {
@@ -296,7 +305,15 @@ static void print_run_gaps(const char **label,
     } else {
         add_gap(&gaps, topics, "topic", "topics");
     }
+    add_gap(&gaps, count_newer_scenarios(verdict),
+            "scenario that is newer than the baseline",
+            "scenarios that are newer than the baseline");
     print_gaps(label, &gaps, "", out);
+
+    for (size_t i = 0; i < verdict->unchecked_set.count; i++) {
+        strvec_add(&gaps, "the key %s", verdict->unchecked_set.items[i]);
+    }
+    print_gaps(label, &gaps, " (some runs could not check it)", out);
 
     const struct strvec *names = &verdict->missed_points;
     for (size_t i = 0; i < names->count; i++) {

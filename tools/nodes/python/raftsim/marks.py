@@ -27,6 +27,8 @@ TURN = "_raftsim_turn"  # a no-op after a loop's body, at which a thread can be 
 RAFT_WORDS = b"append_entries", b"ppendEntries", b"APPEND_ENTRIES"
 MAX_SEARCHED_FILES = 200  # per package, in the search for RAFT_WORDS
 
+LISTS_MODULES = "RAFTSIM_SOURCES" in os.environ  # for --against, in place of coverage
+
 GENERATED_SUFFIXES = "_pb2.py", "_pb2_grpc.py"  # protoc's files, which get no marks
 
 # The bits of a statement's flags.
@@ -165,6 +167,7 @@ def insert(tree: ast.Module, source: bytes, path: str) -> None:
 class Marks:  # records the lines that have run, for raftsim
     def __init__(self) -> None:
         self.unreported: dict[str, Json] = {}  # coverage for the next output, by path
+        self.n_modules = 0  # how many add_modules() has seen
         # The callback for a mark's path, line and flags. True asks for that line again.
         self.on_reach: Callable[[str, int, int], bool] | None = None
 
@@ -185,7 +188,17 @@ class Marks:  # records the lines that have run, for raftsim
             self.unreported_of(path)["ran"].append(line)
         armed[line] = self.on_reach is not None and self.on_reach(path, line, flags)
 
+    def add_modules(self) -> None:
+        """Reports a line of each module that has no marks too, except for Python's own."""
+        self.n_modules = len(sys.modules)
+        for module in list(sys.modules.values()):
+            path = getattr(module, "__dict__", {}).get("__file__")
+            if isinstance(path, str) and (not is_library(path) or "-packages" in path):
+                self.unreported_of(os.path.join(FOLDER, path)).setdefault("code", (1,))
+
     def report(self, output: Json) -> None:
+        if LISTS_MODULES and len(sys.modules) != self.n_modules:
+            self.add_modules()
         if self.unreported:
             output["lines"], self.unreported = list(self.unreported.values()), {}
 
