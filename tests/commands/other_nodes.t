@@ -32,9 +32,13 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
   s.json: 30 of 30 seeds as expected (1 to 30)
       not tested, because the node lacks them: pre_vote, check_quorum
   s.json: waived by --allow: exactly_once.logged_without_request, in 30 runs, first with seed 1
-  PASSED: 30 runs (--node ../build/tests/variants/logged-twice.so)
+  No run with several nodes got past the checks that --allow waives, so none was
+  tested to its end.
+  UNDECIDED: 30 runs (--node ../build/tests/variants/logged-twice.so)
+  [1]
   $ raftsim merge r.json | pick waived
   s.json: waived by --allow: exactly_once.logged_without_request, in 30 runs, first with seed 1
+  [1]
 
 ## A waived rule does not excuse another expectation
 
@@ -57,6 +61,7 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
   ALLOWED: died is waived by --allow (--node ../build/tests/dies.so)
   $ raftsim sweep leader-crash --node ../build/tests/dies.so --allow died --seeds 1..2 -q | pick -o 'waived.*|^2 of.*'
   waived by --allow: died, in 2 runs, first with seed 1
+  [1]
 
 ## --portable drops counts and deadlines, and lets steps be left out
 
@@ -114,6 +119,7 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
 ## A node that hides its commits is not accused of what it committed as leader
 
   $ raftsim run nodes-1 --rules --node ../build/tests/variants/role-not-shown.so -q
+  */scenarios/nodes-1.json: /expect/commits_at_least: "other_rafts" changes it to 3 (glob)
   1 of 1 scenario as expected (--node ../build/tests/variants/role-not-shown.so)
 
 ## A node without witnesses and priorities has plain voters

@@ -113,14 +113,14 @@ class Proof:
 
     def is_hidden(self, old: str, new: str, report: Report) -> bool:
         """Returns whether the result names the old defect, and that alone fails the run
-        that shows each cause of the new one."""
+        that shows each cause of the new one. Attacks only follow from such runs."""
         alone = self.test(self.folder_of(new), f"all-for-{old}")
-        runs = [[("" if each["scenario"].startswith("swarm") else "test/") + each["scenario"],
-                 "--seed", str(each["seed"])] for each in alone["findings"] if each["fails"]]
-        codes = [subprocess.run([self.raftsim, "run", *run, "--portable", "--node", "./my.so"],
+        runs = [[shipped_name(each["scenario"]), "--seed", str(each["seed"])]
+                for each in alone["findings"] if set(each["topics"]) != {"follow-up"}]
+        codes = [subprocess.run([self.raftsim, "run", *run, "--portable", "--node=./my.so"],
                                 cwd=self.folder_of(old), capture_output=True, check=False,
                                 env=ENVIRONMENT).returncode for run in runs]
-        return bool(report["findings"]) and all(code in (1, 3) for code in codes)
+        return bool(report["findings"] and codes) and all(code in (1, 3) for code in codes)
 
     def judge(self, old: str, new: str) -> dict[str, str]:
         """Returns the outcome of each excuse: a verdict, "hidden" or "GREEN"."""
@@ -140,6 +140,10 @@ class Proof:
             if outcomes[name] != "failed":
                 print(f"{new} behind {old}, with {name}: {outcomes[name]}", flush=True)
         return outcomes
+
+
+def shipped_name(scenario: str) -> str:
+    return scenario if scenario.startswith("swarm") else f"test/{scenario}"
 
 
 def checks_of(report: Path) -> set[str]:

@@ -19,7 +19,7 @@ test('search_cheap', python,
 search_excuses = [files('excuses.py'), raftsim]
 if libdw.found() and host_machine.cpu_family() == 'x86_64' and not sanitizes
   test('search_excuses', python,
-    args: [search_excuses, '--only', 'c-votes-twice', '--old', 'stops,c-old-votes'],
+    args: [search_excuses, '--only', 'c-figure-8', '--old', 'stops,c-old-votes'],
     suite: ['mutants', 'slower'],
     timeout: 600,
   )

@@ -74,7 +74,7 @@ static const struct breach {
     {&broken_stops_by_itself, election,
      "stopped the node, but no write had failed"},
     {&broken_answers_when_it_stops, failing,
-     "node 2: step() stopped the node, but returned outputs"},
+     "node 2: step() stopped the node, but returned a TIMER"},
     {&broken_refuses_to_start, restart, "node 2: create() refused"},
     {&broken_writes_twice, election, "step() returned two WRITEs"},
     {&broken_skips_a_write_id, election,

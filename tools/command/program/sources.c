@@ -38,7 +38,7 @@ static bool is_within(const char *path, char *own)
 /* The command and its kits are the same for all builds. */
 static bool is_raftsims(const char *path)
 {
-    return is_within(path, sim_format("/proc/self/exe")) ||
+    return is_within(path, self_sibling_path("raftsim")) ||
            is_within(path, self_sibling_path("nodes")) ||
            is_within(path, self_installed(RAFTSIM_NODE_DIRECTORY));
 }

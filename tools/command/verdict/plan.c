@@ -118,11 +118,14 @@ static enum test_omission check_script(const struct test_target *target,
     return fits_size ? TEST_NOT_OMITTED : OMITTED_FOR_CLUSTER_SIZE;
 }
 
+/* Attacks are not in a baseline's list. They decide whether a new breach fails.
+ */
 static bool is_newer_than_baseline(const struct test_plan *plan,
                                    const struct test_entry *entry)
 {
     const struct baseline *baseline = plan->target.baseline;
     return baseline != NULL &&
+           test_topics[entry->topic].kind != TOPIC_FOLLOW_UP &&
            baseline_predates(baseline,
                              name_of(entry->topic, entry->scenario.name).text);
 }
