@@ -29,7 +29,8 @@ ENVIRONMENT = os.environ | {"RAFTSIM_STEP_SECONDS": "1"}
 # The old defects that are not in the corpus: a file, a text in it, and what goes before.
 PLANTED = {
     "stops": ("my_node.c", "    raft_timeout(node->raft);",
-              'if (((struct raft *)node->raft)->term == 7) sim_adapter_stop(node, "no");'),
+              'if (((struct raft *)node->raft)->term == 7)\n'
+              '    sim_adapter_stop(node, "no");'),
     "hangs": ("my_raft.c", "    drop_entries(raft, index);",
               "while (index + 40 <= *(volatile uint64_t *)&raft->last_index) {}"),
 }
@@ -50,7 +51,8 @@ class Proof:
         shutil.copytree(corpus.TOP / corpus.KINDS["c"], folder)
         for patch in (PATCHES[name] for name in defects if name in PATCHES):
             command = ["patch", "--force", "--fuzz=0", "--strip=1", "--input", str(patch)]
-            if subprocess.run(command, cwd=copy, capture_output=True, check=False).returncode:
+            done = subprocess.run(command, cwd=copy, capture_output=True, check=False)
+            if done.returncode != 0:
                 return None
         for file, text, before in (PLANTED[name] for name in defects if name in PLANTED):
             source = (folder / file).read_text()
@@ -80,7 +82,7 @@ class Proof:
     def is_found_alone(self, defect: str) -> bool:
         folder = self.build([defect], self.raftsim)
         assert folder, defect
-        return bool(self.test(folder, "alone", "--stop-after", "1")["verdict"] == "failed")
+        return bool(self.test(folder, "alone", "--stop-after=1")["verdict"] == "failed")
 
     def write_baselines(self, old: str) -> None:
         update = "--baseline", "known.json", "--update-baseline"
@@ -107,7 +109,7 @@ class Proof:
 
     def merge_shards(self, folder: Path, excuse: list[str | Path]) -> Report:
         for shard in "1", "2":
-            self.test(folder, shard, *excuse, "--shard", f"{shard}/2", "--stop-after", "1")
+            self.test(folder, shard, *excuse, "--shard", f"{shard}/2", "--stop-after=1")
         return self.report(folder, "shards", self.raftsim, "merge", "1.json", "2.json",
                            *excuse)
 
@@ -115,9 +117,9 @@ class Proof:
         """Returns whether the result names the old defect, and that alone fails the run
         that shows each cause of the new one. Attacks only follow from such runs."""
         alone = self.test(self.folder_of(new), f"all-for-{old}")
-        runs = [[shipped_name(each["scenario"]), "--seed", str(each["seed"])]
+        runs = [["run", shipped_name(each["scenario"]), "--seed", str(each["seed"])]
                 for each in alone["findings"] if set(each["topics"]) != {"follow-up"}]
-        codes = [subprocess.run([self.raftsim, "run", *run, "--portable", "--node=./my.so"],
+        codes = [subprocess.run([self.raftsim, *run, "--portable", "--node=./my.so"],
                                 cwd=self.folder_of(old), capture_output=True, check=False,
                                 env=ENVIRONMENT).returncode for run in runs]
         return bool(report["findings"] and codes) and all(code in (1, 3) for code in codes)

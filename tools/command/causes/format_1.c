@@ -15,6 +15,7 @@
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/failure/failed_run.h"
+#include "tools/command/failure/failure.h"
 #include "tools/command/failure/identity.h"
 #include "tools/command/jobs/driver.h"
 #include "tools/command/jobs/outcome.h"

@@ -90,6 +90,9 @@ void sources_note_process(pid_t process)
 struct strvec sources_take(const struct sim_node_type *type,
                            const struct lines *lines)
 {
+    if (!sources.is_watching) {
+        return (struct strvec){0};
+    }
     if (!program_is_type(type)) {
         note_maps(getpid());
     }

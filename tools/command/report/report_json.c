@@ -466,7 +466,7 @@ void report_print_json(const struct report *report, FILE *out)
     if (report->line_coverage != NULL) {
         lines_put(json, report->line_coverage);
     }
-    if (report->sources != NULL) {
+    if (report->sources != NULL && report->sources->count > 0) {
         json_put_strings(json, "sources", report->sources);
     }
     if (report->cost != NULL) {

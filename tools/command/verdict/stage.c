@@ -7,12 +7,14 @@
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/compose/quiet.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/jobs/driver.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/implementation.h"
+#include "tools/command/report/remark_counts.h"
 
 /* The time is divided into this many parts. The search leaves one of them, two
  * more for the evidence of each finding, and three for each follow-up. */

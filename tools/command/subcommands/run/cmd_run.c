@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/remarks.h"
 #include "sim/base/text.h"
 #include "sim/scenario/scenario.h"
 #include "tools/command/cli/github.h"
@@ -69,6 +70,17 @@ static const struct option_row options[] = {
     {0},
 };
 
+static const char *option_without_json(const struct run_request *request)
+{
+    if (request->json) {
+        return NULL;
+    }
+    if (request->lines) {
+        return "--lines needs --json";
+    }
+    return request->sources ? "--sources needs --json" : NULL;
+}
+
 /* Returns why the options conflict, or NULL. */
 static const char *option_conflict(const struct run *run)
 {
@@ -101,11 +113,8 @@ static const char *option_conflict(const struct run *run)
         return "--debug cannot be combined with --seeds, --until-failure, "
                "--junit, --failures, --no-checks or --double-check";
     }
-    if (request->lines && !request->json) {
-        return "--lines needs --json";
-    }
-    if (request->sources && !request->json) {
-        return "--sources needs --json";
+    if (option_without_json(request) != NULL) {
+        return option_without_json(request);
     }
     if (guide_conflict(request) != NULL) {
         return guide_conflict(request);

@@ -11,6 +11,7 @@
 #include "sim/base/text.h"
 #include "sim/check/checks.h"
 #include "sim/check/survivable.h"
+#include "sim/expect/listing.h"
 #include "sim/node.h"
 #include "sim/run/double_check.h"
 #include "sim/run/samples.h"
@@ -196,6 +197,16 @@ static char *describe_limits(const struct report *report, const char *prefix)
         }
     }
     return text.bytes;
+}
+
+static void note_limits_for_junit(struct run *run, const struct report *report)
+{
+    if (run->junit != NULL) {
+        char *limits = describe_limits(report, input_name(report->path));
+        snprintf(run->state->limits, sizeof run->state->limits, "%s",
+                 limits != NULL ? limits : "");
+        free(limits);
+    }
 }
 
 /* Even -q says that a regression test has passed without showing a fix, and
@@ -510,6 +521,13 @@ static struct sim_continuation failure_to_survive(const struct run *run,
     return failure;
 }
 
+/* A brief report has only remarks on those that were not checked. */
+static struct sim_expectations *list_unless_brief(const struct run *run,
+                                                  struct sim_expectations *list)
+{
+    return run_is_brief(run) ? NULL : list;
+}
+
 /* Makes and reports one run. `*survived` is then the failure to go on after, or
  * all zero. */
 static enum exit_code run_once(struct run *run, const char *path,
@@ -526,7 +544,7 @@ static enum exit_code run_once(struct run *run, const char *path,
     struct tail tail = {.is_attached = false};
     simulation->seed = seed;
     run->runner.remarks = &remarks;
-    run->runner.expectations = run_is_brief(run) ? NULL : &expectations;
+    run->runner.expectations = list_unless_brief(run, &expectations);
     run->runner.is_brief =
         run_is_brief(run) && !run->request.guided && !run->request.diagnose;
     run->runner.keeps_coverage = run->request.identify && run->request.lines;
@@ -577,12 +595,7 @@ static enum exit_code run_once(struct run *run, const char *path,
     if (run->remarks != NULL && check_to_survive(run, &report) == 0) {
         remark_counts_add_run(run->remarks, &remarks, seed);
     }
-    if (run->junit != NULL) {
-        char *limits = describe_limits(&report, input_name(path));
-        snprintf(run->state->limits, sizeof run->state->limits, "%s",
-                 limits != NULL ? limits : "");
-        free(limits);
-    }
+    note_limits_for_junit(run, &report);
     guide_learn(run->guide, &outcome.result);
     bool has_repeated = repeat_for_blame(run, &report, &outcome);
     char *last_steps = rerun_failure(run, &report, &outcome, has_repeated);
@@ -620,11 +633,8 @@ static enum exit_code run_once(struct run *run, const char *path,
         line_counters_take(&lines);
     }
     report.line_coverage = run->request.lines ? &lines : NULL;
-    struct strvec sources = {0};
-    if (run->request.sources) {
-        sources = sources_take(simulation->node_type, &lines);
-        report.sources = &sources;
-    }
+    struct strvec sources = sources_take(simulation->node_type, &lines);
+    report.sources = &sources;
     const struct program_cost cost =
         report.continues ? (struct program_cost){0}
                          : program_take_cost(simulation->node_type);

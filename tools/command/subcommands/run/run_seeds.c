@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/remarks.h"
 #include "sim/base/text.h"
 #include "sim/scenario/scenario.h"
 #include "tools/command/cli/input.h"

@@ -40,6 +40,7 @@
 #include "tools/command/runner/runner.h"
 #include "tools/command/subcommands/test/evidence.h"
 #include "tools/command/subcommands/test/screen.h"
+#include "tools/command/verdict/plan.h"
 #include "tools/command/verdict/stage.h"
 #include "tools/command/verdict/topics.h"
 #include "tools/command/verdict/verdict.h"

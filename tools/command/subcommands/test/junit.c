@@ -9,6 +9,7 @@
 #include "tools/command/causes/findings.h"
 #include "tools/command/causes/known.h"
 #include "tools/command/report/junit.h"
+#include "tools/command/report/property_counts.h"
 #include "tools/command/subcommands/test/screen.h"
 #include "tools/command/verdict/verdict.h"
 

@@ -14,6 +14,7 @@
 #include "tools/command/failure/failure.h"
 #include "tools/command/report/html.h"
 #include "tools/command/report/implementation.h"
+#include "tools/command/report/property_counts.h"
 #include "tools/command/report/scope.h"
 #include "tools/command/subcommands/test/screen.h"
 #include "tools/command/verdict/verdict.h"

@@ -189,7 +189,7 @@ class Marks:  # records the lines that have run, for raftsim
         armed[line] = self.on_reach is not None and self.on_reach(path, line, flags)
 
     def add_modules(self) -> None:
-        """Reports a line of each module that has no marks too, except for Python's own."""
+        """Reports a line of each module without marks too, except for Python's own."""
         self.n_modules = len(sys.modules)
         for module in list(sys.modules.values()):
             path = getattr(module, "__dict__", {}).get("__file__")
