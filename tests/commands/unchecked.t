@@ -90,6 +90,23 @@ What was asked for is evaluated, or the result names it. test_accounts.py draws 
   $ raftsim test --runs required --node ./my.so --set expect.no_leaks=true 2>err | unwrap | pick -o 'key expect.no_leaks .some runs could not check it|PASSED'
   key expect.no_leaks (some runs could not check it
   PASSED
+  $ for setting in /expect/no_leaks=true 'expect={no_leaks:true}'; do
+  >   raftsim test --runs 1 -q --node ./my.so --set $setting | pick -o '1 expectation of --set not always checked'
+  > done
+  1 expectation of --set not always checked
+  1 expectation of --set not always checked
+  [1]
+
+## A pass behind a known stop says that another one could hide there (all)
+
+  $ build 's/^    raft_timeout(/    if (node->options.n_nodes == 1) sim_adapter_stop(node, "alone");\n&/'
+  $ check() { raftsim test --runs required --no-shrink --node ./my.so "$@" 2>err | unwrap; }
+  $ check --stop-after 1 | pick -o '(On n|N)ode 1 stopped'
+  Node 1 stopped
+  [3]
+  $ check --baseline b.json --update-baseline | pick -o 'One hang or stop cannot be told from another|PASSED'
+  One hang or stop cannot be told from another
+  PASSED
 
 ## The list of changes is true of a shorter list, and of --set
 

@@ -122,7 +122,7 @@ class Proof:
         codes = [subprocess.run([self.raftsim, *run, "--portable", "--node=./my.so"],
                                 cwd=self.folder_of(old), capture_output=True, check=False,
                                 env=ENVIRONMENT).returncode for run in runs]
-        return bool(report["findings"] and codes) and all(code in (1, 3) for code in codes)
+        return bool(report["findings"] and codes) and set(codes) <= {1, 3}
 
     def judge(self, old: str, new: str) -> dict[str, str]:
         """Returns the outcome of each excuse: a verdict, "hidden" or "GREEN"."""

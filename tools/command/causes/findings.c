@@ -90,7 +90,13 @@ static char *sentence_of(const struct failed_run *failure)
         return sim_format("The node died: %s.", failure->problem);
     }
     if (type == FAILURE_CONTRACT && failure->headline[0] != '\0') {
-        return sim_format("On %s.", failure->problem);
+        /* It begins with "node 2: ", or it is a sentence about that node. */
+        const char *problem = failure->problem;
+        bool is_sentence =
+            strncmp(problem, "node ", 5) == 0 &&
+            problem[5 + strspn(problem + 5, "0123456789")] == ' ';
+        return is_sentence ? sim_format("N%s.", problem + 1)
+                           : sim_format("On %s.", problem);
     }
     return sim_format("The %s %s.",
                       type == FAILURE_CONTRACT ? "node" : "run is",

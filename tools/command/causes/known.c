@@ -1,4 +1,5 @@
 #include "tools/command/causes/known.h"
+#include "sim/check/checks.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -193,6 +194,22 @@ static void add_excused_misses(struct strvec *missed,
     }
 }
 
+/* Returns whether a hang or a stop was accepted by nothing but its check. */
+static bool has_ambiguous_end(const struct findings *findings)
+{
+    for (size_t i = 0; i < findings->count; i++) {
+        const struct finding *finding = &findings->items[i];
+        bool is_stop = sim_check_named(finding->id.check) ==
+                       SIM_CHECK_STOPPED_WITHOUT_WRITE_ERROR;
+        if (finding_is_known(finding) &&
+            (is_stop || failure_is_hang(&finding->id)) &&
+            finding->example.run.examined.comparison != COMPARISON_IDENTICAL) {
+            return true;
+        }
+    }
+    return false;
+}
+
 struct strvec known_notes(const struct findings *findings)
 {
     struct strvec notes = {0};
@@ -230,6 +247,11 @@ struct strvec known_notes(const struct findings *findings)
                       ? "The other build was not seen to break "
                       : "The baseline has no run that breaks ",
                   &new_rules, ".");
+    if (has_ambiguous_end(findings)) {
+        strvec_add(&notes,
+                   "One hang or stop cannot be told from another, so only the "
+                   "rate of the old one could show a new one.");
+    }
     add_list_note(&notes, "Runs with old causes have missed ", &missed, ".");
     add_list_note(&notes, "Runs went on after old violations of ", &survived,
                   ". Those can hide a new one at the same kind of message.");

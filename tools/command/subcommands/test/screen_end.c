@@ -120,6 +120,8 @@ static void add_untested_notes(struct test_last_line *end,
         add_note(end, "fault tolerance was not tested");
     }
     note_count(end, verdict->left_out.count, "scenario", "left out by --set");
+    note_count(end, verdict->unchecked_set.count, "expectation",
+               "of --set not always checked");
     if (test_n_failing_causes(verdict) == 0 && !verdict->is_cut_short) {
         note_count(end, verdict->runs_not_made, "run", "of --runs not made");
     }
