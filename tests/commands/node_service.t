@@ -24,7 +24,7 @@ What the Python kit makes of each returned value is tested in tests/kits/python.
   >   "clog": {"from": "rest", "to": "it"}, "for": "450ms"}]' >late.json
   $ run late.json --trace trace | pick 'Linearizability|by its service|^AS EXP|Not tested' | sed 's/ [0-9][0-9,]*\( \|$\)/ N\1/'
   reads N by its service
-  holds Linearizability (dissertation, 6.3 and 6.4) N
+  holds Linearizability N operations
   AS EXPECTED
   $ pick -o 'answers the write of client .*' <trace | sed 's/client [0-9]*/a client/' | sort -u
   answers the write of a client: ok

@@ -28,7 +28,7 @@ A shrunk scenario does not pass for nothing after a change to the jitter of a ti
 
 A fault whose event does not come is reported.
 
-  $ build idle 's/^        campaign(raft);//' && run idle
+  $ build idle 's/^        campaign(raft);//' && run idle | sed -n '1p; $p'
   min.json: /faults/1 did not take effect, so this pass does not show a fix; replay the saved failure
   1 of 1 scenario as expected
 

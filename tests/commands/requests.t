@@ -15,7 +15,7 @@ The fate of a write across changes of leader, on a service that relays writes an
 ## A node refuses a write whose entry it has lost, and another commits it (all)
 
   $ verdict request-truncated; verdict request-truncated refuses_when_replaced
-  AS EXPECTED
+  AS EXPECTED; 1 expectation not checked
   FAILED: linearizability was violated
   [1]
 

@@ -55,7 +55,7 @@ The topic `size`: large values, many waiting requests and a long lag.
 ## A server may refuse large values (all)
 
   $ verdict large-values black_box page_buffer
-  AS EXPECTED
+  AS EXPECTED; 1 expectation not checked
   $ raftsim run test/large-values --portable --node mine.json --json --brief | members without_large_value
   "without_large_value":true
 

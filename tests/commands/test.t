@@ -56,9 +56,9 @@ If the table gives no size, the manual says that the first seeds mostly have 3, 
 No call of the built-in Raft can fail, so the scenarios with such faults get another library.
 
   $ slow; cc -shared -fPIC -O1 -I"$(raftsim --includedir)" ../tests/nodes/careful/*.c -o careful.so
-  $ raftsim run $(grep -L fail_calls ../scenarios/test/*.json) ../scenarios/test/attacks --seeds 1..15 --strict -q
+  $ raftsim run $(grep -L fail_calls ../scenarios/test/*.json) ../scenarios/test/attacks --seeds 1..15 --strict -q | tail -n 1
   * runs as expected (*) (glob)
-  $ raftsim run $(grep -l fail_calls ../scenarios/test/*.json) --node ./careful.so --portable --seeds 1..15 --strict -q
+  $ raftsim run $(grep -l fail_calls ../scenarios/test/*.json) --node ./careful.so --portable --seeds 1..15 --strict -q | tail -n 1
   * runs as expected (*) (glob)
 
 ## The manual counts the runs of the floor
@@ -461,13 +461,15 @@ That finds a stall which does not repeat.
 ## --allow waives a check or its property, visibly (all)
 
   $ twice() { check --node $variants/logged-twice.so --runs 58 --no-shrink "$@"; }
-  $ twice --allow exactly_once.logged_without_request | pick '^\[|^crashes|^PASSED'
+  $ twice --allow exactly_once.logged_without_request | pick '^\[|^crashes|^UNDECIDED'
   [1] allowed: exactly_once.logged_without_request, in 58 runs
   crashes allowed 1 run: 1 with [1]
-  PASSED: 58 runs; 1 check waived by --allow, which ended 58 runs early
+  UNDECIDED: 58 runs; 1 check waived by --allow, which ended 58 runs early
+  [1]
   $ ls
   $ twice --allow exactly_once --allow one_vote | tail -n 1
-  PASSED: 58 runs; 1 check waived by --allow, which ended 58 runs early
+  UNDECIDED: 58 runs; 1 check waived by --allow, which ended 58 runs early
+  [1]
   $ twice --allow exactly_once.logged_different_request | tail -n 1
   FAILED: 1 cause in 58 runs
   [1]
