@@ -380,7 +380,7 @@ An entry stays as long as it has runs of a topic that the update has not made.
 ## A test leaves out the scenarios that are newer than its baseline, until an update (all)
 
   $ toy "$(abort_in 3)"; check --update-baseline &>out
-  $ omitted() { check --json r.json "$@" &>out; pick -o '[0-9]+ scenarios? that (is|are) newer than the baseline|PASSED' <<<"$(unwrap <out)" | xargs; }
+  $ omitted() { raftsim test --node ./toy.so --runs required --no-shrink --baseline b.json &>out; pick -o '[0-9]+ scenarios? that (is|are) newer than the baseline|PASSED' <<<"$(unwrap <out)" | xargs; }
   $ edit b.json "print('test/quiet' in b['scenarios'], 'swarm' in b['scenarios']); b['scenarios'].remove('test/disks')"
   True True
   $ omitted

@@ -10,7 +10,7 @@ A file with "compose" is another scenario for each seed.
 
 ## The library survives the composed faults, and keeps the rules (all)
 
-  $ raftsim sweep test/composed --seeds 1..2000 --rules -q
+  $ raftsim sweep test/composed --seeds 1..2000 --rules -q | tail -n 1
   PASSED: 2000 runs (raftsim's built-in library)
 
 ## A death is saved with the scenario of its own seed, and not that of the first
@@ -137,5 +137,5 @@ That prelude is over after a second. These are its first seeds in which a client
 
 ## Composed faults of clocks do not accuse a Raft with leases (all)
 
-  $ raftsim sweep test/composed --portable --seeds 1..1000 -q --set raft.lease_reads=true --set raft.check_quorum=true
+  $ raftsim sweep test/composed --portable --seeds 1..1000 -q --set raft.lease_reads=true --set raft.check_quorum=true | tail -n 1
   PASSED: 1000 runs (raftsim's built-in library)

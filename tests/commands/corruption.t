@@ -51,7 +51,7 @@ The action "corrupt" flips a bit in the files of a program that declares detects
 ## A black box shows the harm by a lost write (all)
 
   $ native checksums; verdict log
-  AS EXPECTED
+  AS EXPECTED; 1 expectation not checked
   $ native damage_is_torn; verdict log
   FAILED: linearizability was violated
   [1]

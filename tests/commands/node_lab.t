@@ -139,7 +139,7 @@ Node 2 takes a snapshot up to the no-op of its term, and starts from it.
   >     {"at": "0s", "expire_timer": 1}, {"at": "20ms", "propose": {"to": 1, "key": "k0"}},
   >     {"at": "150ms", "isolate": 1, "for": "30ms"}, {"at": "150ms", "expire_timer": 2}, {"at": "200ms", "compact": 2},
   >     {"at": "250ms", "crash": 2, "for": "10ms"}, {"at": "600ms", "propose": {"to": "leader", "key": "k0"}}]' >covers.json
-  $ verdict() { raftsim run "$1" --rules --node "$2" 2>/dev/null | pick -o '^(Remark: [a-z ]*|AS EXPECTED|FAILED: [a-z_ ]*[a-z])'; }
+  $ verdict() { raftsim run "$1" --details --rules --node "$2" 2>/dev/null | pick -o '^(Remark: [a-z ]*|AS EXPECTED|FAILED: [a-z_ ]*[a-z])'; }
   $ verdict covers.json src
   Remark: cannot tell which field holds the commit index
   Remark: these fields were recognised only by their values
@@ -506,7 +506,7 @@ This log keeps each command in a list.
   $ raftsim build-go src -o lab 2>&1 | pick 'note:'
   note: no slice has structs with the commands, so only terms, leaders and what is applied are checked
   $ passes partitions ./lab
-  AS EXPECTED (--node ./lab)
+  AS EXPECTED; 1 expectation not checked (--node ./lab)
 
 ## A slice may have leftovers behind the log's end (all)
 
@@ -530,7 +530,7 @@ If that field is not found, the leftovers are not taken for entries.
   $ raftsim build-go src --field log=room -o lab 2>&1 | pick '^(log|note)'
   note: cannot tell which field holds the log's last index, so only terms, leaders and what is applied are checked; name it with --field log-end=NAME
   $ passes snapshots ./lab
-  AS EXPECTED (--node ./lab)
+  AS EXPECTED; 1 expectation not checked (--node ./lab)
 
 ## A wrong condition in a helper is shown with the statement that relied on it (all)
 

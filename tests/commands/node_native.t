@@ -38,7 +38,7 @@ calls are compared with Linux's in tests/probes. RAFTSIM_NODES selects a kit tha
   $ settings with_state; verdict test/unsynced --portable --rules
   AS EXPECTED
   $ settings black_box; verdict test/unsynced --portable
-  AS EXPECTED
+  AS EXPECTED; 1 expectation not checked
   $ settings black_box -e "$both"; run test/crashes --portable --rules | pick -o '^holds (Election Safety|Linearizability)|^AS EXPECTED'
   holds Election Safety
   holds Linearizability

@@ -83,7 +83,7 @@ With `until`, a reply has several frames. A frame that is cut short is no reply.
   $ verdict() { run --portable "$@" | unnamed | pick '^(FAILED|AS EXPECTED)'; }
   $ scenario=test/own-service
   $ glue '' false; verdict --trace trace
-  AS EXPECTED
+  AS EXPECTED; 1 expectation not checked
   $ sed 's/ of client [0-9]*//' trace | pick -o 'answers the (read: ok|write: (ok|refused .the server))' | sort -u
   answers the read: ok
   answers the write: ok

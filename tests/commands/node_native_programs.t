@@ -105,9 +105,9 @@ Without the program, the check is off, and the defect does not count as fixed.
 
   $ both="$(program history '' '"history": true'), $(program history '' '"history": true')"
   $ alone "$both"; verdict crash.json
-  holds Linearizability (dissertation, 6.3 and 6.4) 26
+  holds Linearizability 26 operations
   holds Client Programs' Checks 2 exits of programs
-  AS EXPECTED
+  AS EXPECTED; 1 expectation not checked
   $ alone "$both" "$stale"; failure crash.json --set duration=3s
   linearizability.printed_history
   [1]

@@ -35,7 +35,7 @@ in another format. `new_format` still reads the old one, and `only_new_format` d
 ## A compatible version passes, and each run repeats (all)
 
   $ upgrade black_box new_format; verdict test/upgrade --portable --double-check 1
-  AS EXPECTED
+  AS EXPECTED; 1 expectation not checked
   $ upgrade with_state new_format; verdict test/upgrade-half-way --portable
   AS EXPECTED
 

@@ -67,7 +67,7 @@ each order without a program; here real threads make them.
   > import threaded
   > END
   $ run busy.py test/second-vote --portable --seed 1
-  AS EXPECTED
+  AS EXPECTED; 1 expectation not checked
   $ sed -i 's/self.vote not in (None, request\["from"\])/self.vote == self.me/' threaded_raft.py
   $ run busy.py test/second-vote --portable --seed 1
   FAILED: election_safety was violated

@@ -67,7 +67,7 @@ A voter that does the same is still accused.
   installed AS EXPECTED
   installed AS EXPECTED
   installed AS EXPECTED
-  installed AS EXPECTED
+  installed AS EXPECTED; 1 expectation not checked
 
 ## What is not seen is not evaluated (all)
 
@@ -179,7 +179,7 @@ A follower whose disk hangs acknowledges what it has not stored.
   $ story '"nodes": 5, "members": [1, 2, 3], "raft": {"catch_up": false},
   > "network": {"delay": "20ms"}, "faults": [{"at": "600ms", "add": [4, 5], "joint": false}]'
   $ run '' | pick 'One Change|AS EXP'
-  holds One Change at a Time (dissertation, 4.1) 2
+  holds One Change at a Time 2 changes of members
   AS EXPECTED
   $ check changes-at-once
   "check":"one_change_at_a_time.earlier_change_uncommitted"
@@ -296,10 +296,10 @@ Nor does raftsim see how far a learner has come.
 ## Given logs need a program that can take them (all)
 
   $ story '"initial": [{"node": 1, "term": 3, "log": [1, 2, 3]}, {"node": 2, "term": 3, "log": [1, 2, 3]}]'
-  $ run '' | pick 'lacks|leaders'
+  $ run '' | pick 'lacks|^leaders'
   lacks initial_logs (required), pre_vote (optional), check_quorum (optional)
   leaders 1 elected, highest term 1
-  $ run initial | pick 'lacks|leaders'
+  $ run initial | pick 'lacks|^leaders'
   lacks pre_vote (optional), check_quorum (optional)
   leaders 1 elected, highest term 4
 

@@ -356,7 +356,7 @@ It logs them at once, and commits one at a time.
   the program crashed: KeyError in threaded_raft.py
   [3]
   $ raises ConnectionError | tail -n 1
-  AS EXPECTED (--node ./mine.py)
+  AS EXPECTED; 2 expectations not checked (--node ./mine.py)
 
 It is also named if the Raft catches it and ends its process.
 

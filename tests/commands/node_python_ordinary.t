@@ -313,7 +313,7 @@ Node 2 is silent from 1 s to 10 s of the nodes' clocks.
 ## A node for Maelstrom runs behind a file that carries its messages (all)
 
   $ raftsim run first-election --portable --node ../tests/python/maelstrom.py 2>&1 | tail -n 1 | unnamed
-  AS EXPECTED
+  AS EXPECTED; 2 expectations not checked
 
 ## Without that file, raftsim soon says what is wrong (all)
 
