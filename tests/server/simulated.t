@@ -31,7 +31,7 @@ box. Its cluster forms by joining, and an entry of its log may hold several comm
   This is a black box
   AS EXPECTED
   $ run acknowledged-unsynced box.json --seed 2 | tail -n 1
-  AS EXPECTED (--node box.json)
+  AS EXPECTED; 1 expectation not checked (--node box.json)
 
 ## Only the protocol of Redis has pipelines
 
