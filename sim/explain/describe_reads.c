@@ -24,7 +24,7 @@ void why__describe_read_ready(const struct sim_recorder *rec, uint32_t record,
     uint32_t asked = sim_rec_find_read(rec, record, 0);
     sim_text_add(text, "answers %sread of client %u",
                  r->lease ? "the lease " : "the ",
-                 sim_clients_number(rec->tags[r->ready]));
+                 sim_clients_number(rec->ready[r->ready].tag));
     if (r->n_ready > 1) {
         sim_text_add(text, " and %u more", r->n_ready - 1);
     }

@@ -3,21 +3,21 @@
 #include <string.h>
 
 #include "sim/base/bisect.h"
+#include "sim/base/numbers.h"
 #include "sim/model/memberships.h"
+
+static bool is_any(const struct rec_visit *visit)
+{
+    (void)visit;
+    return true;
+}
 
 uint32_t sim_rec_at(const struct sim_recorder *rec, uint32_t node,
                     uint32_t record)
 {
-    uint32_t at =
-        record < rec->n_records ? record + 1 : (uint32_t)rec->n_records;
-    while (at > 0) {
-        at--;
-        const struct rec_record *r = sim_rec_get(rec, at);
-        if (r->node == node && node != SIM_NONE && r->kind != REC_DURABLE) {
-            return at;
-        }
-    }
-    return REC_NONE;
+    return node != SIM_NONE && node <= rec->n
+               ? sim_rec_last(rec, node, record, is_any, 0)
+               : REC_NONE;
 }
 
 struct sim_view sim_rec_view_before(const struct sim_recorder *rec,
@@ -37,17 +37,15 @@ sim_tip sim_rec_tip_before(const struct sim_recorder *rec, uint32_t record)
 const struct rec_record *sim_rec_disk(const struct sim_recorder *rec,
                                       uint32_t node, uint32_t record)
 {
-    for (uint32_t at = record; at > 0; at--) {
-        const struct rec_record *r = sim_rec_get(rec, at - 1);
-        if (r->node != node) {
-            continue;
-        }
-        if (r->kind == REC_DURABLE || r->kind == REC_START) {
-            return r;
-        }
-        return r->stored == REC_NONE ? NULL : sim_rec_get(rec, r->stored);
+    if (record == 0) {
+        return NULL;
     }
-    return NULL;
+    /* A step knows its own node's disk, which is what most callers ask for. */
+    const struct rec_record *previous = sim_rec_get(rec, record - 1);
+    uint32_t at = previous->node == node && previous->kind == REC_STEP
+                      ? previous->stored
+                      : sim_rec_last_disk(rec, node, record - 1);
+    return at != REC_NONE ? sim_rec_get(rec, at) : NULL;
 }
 
 uint32_t sim_rec_sent_from(const struct sim_recorder *rec, uint32_t record)
@@ -108,10 +106,45 @@ bool sim_rec_is_bare_heartbeat(const struct sim_recorder *rec,
 
 /* --- roles ---------------------------------------------------------------- */
 
+static bool begins_standing(const struct rec_visit *visit)
+{
+    const struct rec_record *r = visit->r;
+    if (r->kind != REC_STEP || r->before == REC_NONE) {
+        return true;
+    }
+    const struct sim_view *before = &sim_rec_get(visit->rec, r->before)->view;
+    return !sim_rec_has_role(before, r->view.role, r->view.hard_state.term) ||
+           before->hard_state.vote != r->view.hard_state.vote;
+}
+
+uint32_t sim_rec_standing_since(const struct sim_recorder *rec, uint32_t record)
+{
+    return sim_rec_last(rec, sim_rec_get(rec, record)->node, record,
+                        begins_standing, 0);
+}
+
+static uint64_t highest_term(const struct rec_visit *visit)
+{
+    return sim_max(visit->so_far, visit->r->view.hard_state.term);
+}
+
+uint32_t sim_rec_first_in_term(const struct sim_recorder *rec, uint32_t node,
+                               uint64_t term)
+{
+    return node != SIM_NONE && node <= rec->n
+               ? sim_rec_first_reaching(rec, node, highest_term, term)
+               : REC_NONE;
+}
+
 static uint32_t became(const struct sim_recorder *rec, uint32_t node,
                        enum sim_role role, uint64_t term, uint32_t record)
 {
-    SIM_REC_FOR_EACH_BACK (at, rec, sim_rec_at(rec, node, record)) {
+    uint32_t first = sim_rec_first_in_term(rec, node, term);
+    SIM_REC_FOR_EACH_STANDING (last, rec, sim_rec_at(rec, node, record)) {
+        if (last < first) {
+            break;
+        }
+        uint32_t at = sim_rec_standing_since(rec, last);
         struct sim_view before = sim_rec_view_before(rec, at);
         const struct rec_record *r = sim_rec_get(rec, at);
         if (r->kind == REC_STEP && sim_rec_has_role(&r->view, role, term) &&
@@ -208,7 +241,8 @@ uint32_t sim_rec_find_campaign(const struct sim_recorder *rec, uint32_t node,
 uint32_t sim_rec_find_vote(const struct sim_recorder *rec, uint32_t node,
                            uint64_t term, uint32_t candidate, uint32_t record)
 {
-    SIM_REC_FOR_EACH_BACK (at, rec, sim_rec_at(rec, node, record)) {
+    SIM_REC_FOR_EACH_STANDING (last, rec, sim_rec_at(rec, node, record)) {
+        uint32_t at = sim_rec_standing_since(rec, last);
         struct sim_hard_state before = sim_rec_view_before(rec, at).hard_state;
         struct sim_hard_state after = sim_rec_get(rec, at)->view.hard_state;
         bool same = before.term == after.term && before.vote == after.vote;
@@ -232,16 +266,16 @@ bool sim_rec_keeps_old_vote(const struct sim_recorder *rec, uint32_t record)
            (sent == NULL || sent->from != has.vote);
 }
 
+static bool is_crash(const struct rec_visit *visit)
+{
+    return visit->r->kind == REC_CRASH;
+}
+
 uint32_t sim_rec_crash_between(const struct sim_recorder *rec, uint32_t node,
                                uint32_t from, uint32_t to)
 {
-    for (uint32_t at = sim_rec_at(rec, node, to); at != REC_NONE && at > from;
-         at = sim_rec_get(rec, at)->before) {
-        if (sim_rec_get(rec, at)->kind == REC_CRASH) {
-            return at;
-        }
-    }
-    return REC_NONE;
+    uint32_t at = sim_rec_last(rec, node, to, is_crash, 0);
+    return at > from ? at : REC_NONE;
 }
 
 /* --- logs ----------------------------------------------------------------- */
@@ -276,9 +310,17 @@ uint32_t sim_rec_find_deletion(const struct sim_recorder *rec, uint32_t node,
     return turned(rec, node, entry, record, false);
 }
 
+static uint64_t highest_tip(const struct rec_visit *visit)
+{
+    return sim_max(visit->so_far, visit->r->tip);
+}
+
 uint32_t sim_rec_first_with(const struct sim_recorder *rec, sim_tip entry)
 {
-    for (uint32_t at = 0; at < rec->n_records; at++) {
+    /* Tips are numbered as they are made, so a lower one lacks the entry. */
+    for (uint32_t at =
+             sim_rec_first_reaching(rec, SIM_NONE, highest_tip, entry);
+         at < rec->n_records; at++) {
         const struct rec_record *r = sim_rec_get(rec, at);
         if ((r->kind == REC_STEP || r->kind == REC_START) &&
             sim_log_tree_contains(rec->tree, r->tip, entry)) {
@@ -303,22 +345,23 @@ uint32_t sim_rec_find_commit(const struct sim_recorder *rec, uint32_t node,
     return found;
 }
 
+static uint64_t applied_index(const struct rec_visit *visit)
+{
+    const struct rec_record *r = visit->r;
+    if (r->kind == REC_START) {
+        return 0;
+    }
+    if (r->n_applied > 0) {
+        return r->applied_from + r->n_applied - 1;
+    }
+    return r->rare->restored.index > 0 ? r->rare->restored.index
+                                       : visit->so_far;
+}
+
 uint64_t sim_rec_applied(const struct sim_recorder *rec, uint32_t node,
                          uint32_t record)
 {
-    SIM_REC_FOR_EACH_BACK (at, rec, sim_rec_at(rec, node, record)) {
-        const struct rec_record *r = sim_rec_get(rec, at);
-        if (r->kind == REC_START) {
-            return 0;
-        }
-        if (r->n_applied > 0) {
-            return r->applied_from + r->n_applied - 1;
-        }
-        if (r->rare->restored.index > 0) {
-            return r->rare->restored.index;
-        }
-    }
-    return 0;
+    return sim_rec_fold(rec, node, record, applied_index, 0);
 }
 
 sim_tip sim_rec_commit_tip(const struct sim_recorder *rec, uint32_t record)
@@ -354,6 +397,46 @@ const struct sim_configuration *sim_rec_members(const struct sim_recorder *rec,
 
 /* --- quorums -------------------------------------------------------------- */
 
+/* So many steps of a node usually hold a message from each of the others. */
+#define NEAR_STEPS 16u
+
+static bool receives_from_subject(const struct rec_visit *visit)
+{
+    const struct rec_message *sent = sim_rec_input(visit->rec, visit->record);
+    return sent != NULL && sent->from == visit->subject;
+}
+
+/* Returns the last step of the node of `record`, from `first` to `record`, that
+ * got a message from a node which is not in `known`; or REC_NONE. */
+static uint32_t last_from_others(const struct sim_recorder *rec, uint32_t first,
+                                 uint32_t record, const struct sim_set *known)
+{
+    uint32_t at = record;
+    for (uint32_t i = 0; i < NEAR_STEPS; i++) {
+        if (at == REC_NONE || at < first) {
+            return REC_NONE;
+        }
+        const struct rec_message *sent = sim_rec_input(rec, at);
+        if (sent != NULL && !sim_set_has(known, sent->from)) {
+            return at;
+        }
+        at = sim_rec_get(rec, at)->before;
+    }
+
+    uint32_t found = REC_NONE;
+    for (uint32_t sender = 1; sender <= rec->n && at != REC_NONE; sender++) {
+        uint32_t last = sim_set_has(known, sender)
+                            ? REC_NONE
+                            : sim_rec_last(rec, sim_rec_get(rec, at)->node, at,
+                                           receives_from_subject, sender);
+        if (last != REC_NONE && last >= first) {
+            found = last;
+            first = last;
+        }
+    }
+    return found;
+}
+
 uint64_t sim_rec_term_of_vote(const struct sim_recorder *rec,
                               const struct rec_message *sent)
 {
@@ -377,8 +460,7 @@ static bool may_be_late_vote(const struct sim_recorder *rec,
                              const struct rec_message *sent, uint64_t term)
 {
     bool is_opaque = sent != NULL && sent->message.kind == SIM_MESSAGE_OTHER;
-    for (uint32_t at = is_opaque ? sent->made : REC_NONE; at != REC_NONE;
-         at = sim_rec_get(rec, at)->before) {
+    SIM_REC_FOR_EACH_STANDING (at, rec, is_opaque ? sent->made : REC_NONE) {
         struct sim_hard_state had = sim_rec_get(rec, at)->view.hard_state;
         if (had.term <= term) {
             return had.term == term && had.vote == sent->to;
@@ -450,13 +532,14 @@ static bool had_in_term(const struct sim_recorder *rec, uint32_t record,
                         uint64_t term, sim_tip entry, struct searched *searched)
 {
     const struct searched known = *searched;
+    uint32_t first = sim_rec_first_with(rec, entry);
     SIM_REC_FOR_EACH_BACK (at, rec, record) {
         const struct rec_record *step = sim_rec_get(rec, at);
         if (at >= known.first && at < known.end) {
             searched->first = known.first;
             break;
         }
-        if (step->view.hard_state.term < term) {
+        if (at < first || step->view.hard_state.term < term) {
             break;
         }
         if (sim_log_tree_contains(rec->tree, step->tip, entry)) {
@@ -488,6 +571,21 @@ static bool acknowledges(const struct sim_recorder *rec,
             sim_log_tree_contains(rec->tree, disk->tip, entry));
 }
 
+/* Returns whether the record's node leads `term` before or after it, and has an
+ * entry at `index`. */
+static bool leads_with(const struct sim_recorder *rec, uint32_t record,
+                       uint64_t term, uint64_t index)
+{
+    if (record == REC_NONE) {
+        return false;
+    }
+    const struct rec_record *step = sim_rec_get(rec, record);
+    struct sim_view before = sim_rec_view_before(rec, record);
+    return (sim_rec_has_role(&step->view, SIM_LEADER, term) ||
+            sim_rec_has_role(&before, SIM_LEADER, term)) &&
+           sim_log_tree_position(rec->tree, step->tip).index >= index;
+}
+
 struct sim_set sim_rec_acknowledged(const struct sim_recorder *rec,
                                     uint32_t record, uint64_t index)
 {
@@ -502,18 +600,11 @@ struct sim_set sim_rec_acknowledged(const struct sim_recorder *rec,
         sim_log_tree_contains(rec->tree, disk->tip, entry)) {
         sim_set_add(&set, r->node);
     }
-    SIM_REC_FOR_EACH_BACK (at, rec, record) {
-        const struct rec_record *step = sim_rec_get(rec, at);
-        struct sim_view before = sim_rec_view_before(rec, at);
-        bool leads = sim_rec_has_role(&step->view, SIM_LEADER, term) ||
-                     sim_rec_has_role(&before, SIM_LEADER, term);
-        if (!leads ||
-            sim_log_tree_position(rec->tree, step->tip).index < index) {
-            break; /* The node did not lead, or did not have that entry. */
-        }
+    for (uint32_t at = record;
+         entry != SIM_NO_TIP && leads_with(rec, at, term, index);
+         at = last_from_others(rec, 0, sim_rec_get(rec, at)->before, &set)) {
         const struct rec_message *sent = sim_rec_input(rec, at);
-        if (entry != SIM_NO_TIP && sent != NULL &&
-            !sim_set_has(&set, sent->from) &&
+        if (sent != NULL && !sim_set_has(&set, sent->from) &&
             acknowledges(rec, sent, term, entry, &searched[sent->from])) {
             sim_set_add(&set, sent->from);
         }
@@ -568,16 +659,7 @@ uint32_t sim_rec_last_majority(const struct sim_recorder *rec, uint32_t record,
 uint32_t sim_rec_find_read(const struct sim_recorder *rec, uint32_t record,
                            size_t nth)
 {
-    const struct rec_record *r = sim_rec_get(rec, record);
-    uint64_t tag = rec->tags[r->ready + nth];
-    SIM_REC_FOR_EACH_BACK (at, rec, record) {
-        const struct rec_record *step = sim_rec_get(rec, at);
-        if (step->kind == REC_STEP && step->input == SIM_INPUT_READ &&
-            step->tag == tag) {
-            return at;
-        }
-    }
-    return REC_NONE;
+    return rec->ready[sim_rec_get(rec, record)->ready + nth].asked;
 }
 
 struct sim_set sim_rec_heard_from(const struct sim_recorder *rec, uint32_t from,
@@ -586,12 +668,13 @@ struct sim_set sim_rec_heard_from(const struct sim_recorder *rec, uint32_t from,
     struct sim_set heard = {{0}};
     *unmatched = heard;
     sim_set_add(&heard, sim_rec_get(rec, to)->node);
-    for (uint32_t at = to; at != REC_NONE && at > from;
-         at = sim_rec_get(rec, at)->before) {
+    for (uint32_t at = last_from_others(rec, from + 1, to, &heard);
+         at != REC_NONE;
+         at = last_from_others(rec, from + 1, sim_rec_get(rec, at)->before,
+                               &heard)) {
         const struct rec_message *response = sim_rec_input(rec, at);
-        if (response == NULL ||
-            response->message.term !=
-                sim_rec_get(rec, to)->view.hard_state.term) {
+        if (response->message.term !=
+            sim_rec_get(rec, to)->view.hard_state.term) {
             continue;
         }
         const struct rec_message *question = sim_rec_input(rec, response->made);

@@ -1,10 +1,12 @@
 /* Answers questions about a recorded run, such as which nodes voted or stored
  * an entry. A record is a node's start, crash, step or durable write, or an
- * event. Records and messages are named by their numbers. */
+ * event. Records and messages are named by their numbers. A query that a rule
+ * makes at every step must not walk far: see index.h. */
 #ifndef SIM_RECORD_QUERIES_H
 #define SIM_RECORD_QUERIES_H
 
 #include "sim/model/log_tree.h"
+#include "sim/record/index.h"
 #include "sim/record/recorder.h"
 
 /* The kinds of fact about a record that a line of an explanation can state.
@@ -40,6 +42,13 @@ sim_rec_get(const struct sim_recorder *rec, uint32_t record)
 #define SIM_REC_FOR_EACH_BACK(at, rec, record)                                 \
     for (uint32_t at = (record); (at) != REC_NONE;                             \
          (at) = sim_rec_get(rec, at)->before)
+
+/* Does the same, but visits only the last record of each *standing*. That is a
+ * span of a node's records with one role, term and vote. Each start and each
+ * crash begins another. */
+#define SIM_REC_FOR_EACH_STANDING(at, rec, record)                             \
+    for (uint32_t at = (record); (at) != REC_NONE;                             \
+         (at) = sim_rec_get(rec, sim_rec_standing_since(rec, at))->before)
 
 /* Loops over the numbers of the messages that the record sent. */
 #define SIM_REC_FOR_EACH_SENT(i, rec, record)                                  \
@@ -82,6 +91,15 @@ bool sim_rec_has_entry(const struct sim_recorder *rec, sim_tip tip,
  * which may be any number; or REC_NONE. */
 uint32_t sim_rec_at(const struct sim_recorder *rec, uint32_t node,
                     uint32_t record);
+
+/* Returns the first record of the standing of a START, CRASH or STEP. */
+uint32_t sim_rec_standing_since(const struct sim_recorder *rec,
+                                uint32_t record);
+
+/* Returns the first record in which the node shows `term` or a later one, or
+ * REC_NONE. */
+uint32_t sim_rec_first_in_term(const struct sim_recorder *rec, uint32_t node,
+                               uint64_t term);
 
 /* Returns the node's visible state before `record`; all zero at first. */
 struct sim_view sim_rec_view_before(const struct sim_recorder *rec,

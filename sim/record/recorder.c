@@ -6,6 +6,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/history/linearizability.h"
+#include "sim/record/index.h"
 
 /* Most short runs fit, so their records are never moved. */
 #define FIRST_ROOM 16384u
@@ -140,6 +141,7 @@ struct sim_recorder *sim_recorder_new(const struct sim_log_tree *tree,
     rec->n = n_nodes;
     rec->timeline = sim_timeline_new(n_nodes, false);
     rec->leases = leases;
+    rec->indexes = sim_rec_indexes_new();
     rec->check = SIM_CHECK_COUNT;
     rec->failed_record = REC_NONE;
     rec->records = sim_grow(NULL, &rec->records_capacity, FIRST_ROOM,
@@ -175,7 +177,9 @@ void sim_recorder_free(struct sim_recorder *rec)
     free(rec->records);
     free(rec->messages);
     free(rec->operations);
-    free(rec->tags);
+    free(rec->ready);
+    sim_table_clear(&rec->reads);
+    sim_rec_indexes_free(rec->indexes);
     free(rec->results);
     free(rec->texts);
     sim_timeline_free(&rec->timeline);
@@ -257,28 +261,38 @@ void sim_recorder_crash(struct sim_recorder *rec, uint32_t node, bool by_write)
 
 /* --- a step --------------------------------------------------------------- */
 
-static void note_response(struct sim_recorder *rec, uint64_t tag)
+static void note_read(struct sim_recorder *rec, const struct rec_record *read)
 {
-    uint32_t at = (uint32_t)rec->n_records - 1;
-    while (at != REC_NONE && (rec->records[at].input != SIM_INPUT_READ ||
-                              rec->records[at].tag != tag)) {
-        at = rec->records[at].before;
-    }
-    if (at != REC_NONE) {
-        rec->records[at].answered = true;
-    }
+    const uint64_t key[] = {read->node, read->tag};
+    uint32_t number = (uint32_t)(read - rec->records);
+    sim_table_put(&rec->reads, (const uint8_t *)key, sizeof key,
+                  (const uint8_t *)&number, sizeof number);
 }
 
-static void note_tag(struct sim_recorder *rec, struct rec_record *record,
-                     uint64_t tag)
+/* Returns the READ that the step answers, or REC_NONE. */
+static uint32_t note_response(struct sim_recorder *rec,
+                              const struct rec_record *step, uint64_t tag)
 {
-    rec->tags = sim_grow(rec->tags, &rec->tags_capacity, rec->n_tags + 1,
-                         sizeof *rec->tags);
-    if (record->n_ready == 0) {
-        record->ready = (uint32_t)rec->n_tags;
+    const uint64_t key[] = {step->node, tag};
+    const uint8_t *value;
+    uint32_t size;
+    uint32_t asked = REC_NONE;
+    if (sim_table_get(&rec->reads, (const uint8_t *)key, sizeof key, &value,
+                      &size)) {
+        memcpy(&asked, value, sizeof asked);
+        rec->records[asked].answered = true;
     }
-    rec->tags[rec->n_tags] = tag;
-    rec->n_tags++;
+    return asked;
+}
+
+static void note_ready(struct sim_recorder *rec, struct rec_record *record,
+                       uint64_t tag)
+{
+    const struct rec_ready ready = {tag, note_response(rec, record, tag)};
+    if (record->n_ready == 0) {
+        record->ready = (uint32_t)rec->n_ready;
+    }
+    SIM_PUSH(rec->ready, rec->n_ready, rec->ready_capacity, ready);
     record->n_ready++;
 }
 
@@ -338,8 +352,7 @@ static void note_output(struct sim_recorder *rec, struct rec_record *record,
         note_apply(rec, record, output);
         break;
     case SIM_OUTPUT_READY:
-        note_tag(rec, record, output->ready.tag);
-        note_response(rec, output->ready.tag);
+        note_ready(rec, record, output->ready.tag);
         break;
     case SIM_OUTPUT_RESULT:
         note_result(rec, output);
@@ -357,7 +370,7 @@ static void note_output(struct sim_recorder *rec, struct rec_record *record,
         record->put_off = output->rejected.reason == SIM_LATER;
         if (record->tag != output->rejected.tag ||
             record->input == SIM_INPUT_READ) {
-            note_response(rec, output->rejected.tag);
+            note_response(rec, record, output->rejected.tag);
         }
         break;
     case SIM_OUTPUT_SEND:
@@ -418,6 +431,9 @@ SIM_FLAT void sim_recorder_step(struct sim_recorder *rec,
         seen->input->kind == SIM_INPUT_READ && seen->input->read.to_service;
     if (!sim_input_asks(seen->input, &record->tag)) {
         record->tag = 0;
+    }
+    if (record->input == SIM_INPUT_READ) {
+        note_read(rec, record);
     }
     if (received != REC_NONE) {
         struct rec_message *sent = &rec->messages[received];

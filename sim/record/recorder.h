@@ -14,6 +14,7 @@
 #ifndef SIM_RECORDER_H
 #define SIM_RECORDER_H
 
+#include "sim/base/table.h"
 #include "sim/check/checks.h"
 #include "sim/check/survivable.h"
 #include "sim/clients/clients.h"
@@ -77,7 +78,7 @@ struct rec_record {
     uint32_t received;  /* The input message's number, or REC_NONE. */
     uint32_t n_applied; /* The number of entries applied. */
     uint32_t log_since; /* Its first record with this log, without a break. */
-    /* The reads it may now answer: `n_ready` from rec->tags[ready] on. */
+    /* The reads it may now answer: `n_ready` from rec->ready[ready] on. */
     uint32_t ready, n_ready;
     uint64_t tag;         /* The identifier of the input's request, or 0. */
     uint64_t local_us;    /* The time on the node's clock. */
@@ -98,6 +99,12 @@ struct rec_result {
     uint32_t record; /* The number of the step's record. */
     uint32_t client;
     bool is_read;
+};
+
+/* A read that a node may now answer. */
+struct rec_ready {
+    uint64_t tag;
+    uint32_t asked; /* The node's latest READ with that tag, or REC_NONE. */
 };
 
 /* A node in its latest incarnation. */
@@ -164,8 +171,9 @@ struct sim_recorder {
     bool has_readable_messages;       /* Some were of another kind. */
     struct rec_operation *operations; /* The index is their number. */
     size_t n_operations, operations_capacity;
-    uint64_t *tags; /* Identifiers of the reads that became ready. */
-    size_t n_tags, tags_capacity;
+    struct rec_ready *ready;
+    size_t n_ready, ready_capacity;
+    struct sim_table reads; /* From a node and a tag to its latest READ. */
     struct rec_result *results;
     size_t n_results, results_capacity;
     char *texts; /* The operations' descriptions, each with its NUL. */
@@ -176,6 +184,7 @@ struct sim_recorder {
     /* The last step broke the node interface, so its outputs were refused and
      * the node's log may differ from what it wrote. */
     bool outputs_refused;
+    struct rec_indexes *indexes; /* Queries fill them: see index.h. */
 };
 
 /* Returns a recorder. `tree` holds the logs; it and the memberships must

@@ -4,6 +4,7 @@
  * the facts to `s->evidence`. */
 #include <inttypes.h>
 
+#include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "sim/check/evidence.h"
 #include "sim/configuration.h"
@@ -85,19 +86,22 @@ static uint64_t allowed_commit(const struct sim_recorder *rec, uint32_t record)
     return message->commit_index < end ? message->commit_index : end;
 }
 
-/* Returns whether a readable request since the node's start let it commit that
- * far as a follower. */
-static bool learned_as_follower(const struct rule_step *s)
+/* A fold: the most that a readable request since the node's start has let it
+ * commit as a follower. */
+static uint64_t learned_as_follower(const struct rec_visit *visit)
 {
-    for (uint32_t at = s->record; at != REC_NONE;) {
-        const struct rec_record *r = sim_rec_get(s->rec, at);
-        uint64_t end = r->kind == REC_START ? 0 : allowed_commit(s->rec, at);
-        if (end != UINT64_MAX && end >= s->after->commit_index) {
-            return true;
-        }
-        at = r->kind == REC_START ? REC_NONE : r->before;
+    if (visit->r->kind == REC_START) {
+        return 0;
     }
-    return false;
+    uint64_t end = allowed_commit(visit->rec, visit->record);
+    return end != UINT64_MAX ? sim_max(visit->so_far, end) : visit->so_far;
+}
+
+static uint64_t highest_commit(const struct rec_visit *visit)
+{
+    return visit->r->kind == REC_STEP
+               ? sim_max(visit->so_far, visit->r->view.commit_index)
+               : visit->so_far;
 }
 
 /* Returns whether the node only shows an earlier commit. If it hides commits,
@@ -105,17 +109,13 @@ static bool learned_as_follower(const struct rule_step *s)
  * batches events, it may also have learned it from an unreadable message. */
 static bool repeats_commit(const struct rule_step *s)
 {
-    if (!s->machine->traits.exempt.late_outputs) {
-        return hides_commits(s) && learned_as_follower(s);
+    uint64_t index = s->after->commit_index;
+    if (s->machine->traits.exempt.late_outputs) {
+        return sim_rec_fold(s->rec, SIM_NONE, s->record - 1, highest_commit,
+                            0) >= index;
     }
-    for (uint32_t i = s->record; i-- > 0;) {
-        const struct rec_record *r = sim_rec_get(s->rec, i);
-        if (r->kind == REC_STEP &&
-            r->view.commit_index >= s->after->commit_index) {
-            return true;
-        }
-    }
-    return false;
+    return hides_commits(s) && sim_rec_fold(s->rec, s->r->node, s->record,
+                                            learned_as_follower, 0) >= index;
 }
 
 /* --- leaders ------------------------------------------------------------- */
@@ -134,10 +134,15 @@ static bool is_quorum(const struct sim_recorder *rec, uint32_t record,
     }
     uint64_t index =
         sim_rec_change_in(rec, sim_rec_tip_before(rec, record)).index;
+    if (after == NULL || !sim_configuration_is_quorum(after, set)) {
+        return false;
+    }
+    if (before == NULL ||
+        sim_rec_view_before(rec, record).commit_index >= index) {
+        return true;
+    }
     struct sim_set had = sim_rec_acknowledged(rec, record, index);
-    bool is_over = sim_rec_view_before(rec, record).commit_index >= index ||
-                   before == NULL || sim_configuration_is_quorum(before, &had);
-    return is_over && after != NULL && sim_configuration_is_quorum(after, set);
+    return sim_configuration_is_quorum(before, &had);
 }
 
 static void report_old_acknowledgements(const struct rule_step *s,
@@ -186,7 +191,9 @@ static bool commits_by_minority(const struct rule_step *s)
     }
     sim_text_put(s->how, ", which is not a majority of ");
     sim_rec_add_voters(s->how, members);
-    report_old_acknowledgements(s, &set);
+    if (s->is_shown) {
+        report_old_acknowledgements(s, &set);
+    }
     return true;
 }
 
@@ -252,6 +259,50 @@ static bool may_have_led(const struct rule_step *s, uint32_t record)
                 sim_rec_get(rec, record)->view.hard_state.term);
 }
 
+/* Returns the commit index that a record of the node can account for. */
+static uint64_t accounted_commit(const struct sim_recorder *rec,
+                                 uint32_t record, bool has_led)
+{
+    const struct rec_record *r = sim_rec_get(rec, record);
+    if (r->kind == REC_START) { /* It shows its snapshot when it restores. */
+        return sim_max(r->view.commit_index, r->view.snapshot.index);
+    }
+    return has_led ? r->view.last.index : allowed_commit(rec, record);
+}
+
+/* A fold: no record since the node's start accounts for more than this. */
+static uint64_t most_accounted(const struct rec_visit *visit)
+{
+    const struct sim_recorder *rec = visit->rec;
+    uint64_t most = visit->r->kind == REC_START ? 0 : visit->so_far;
+    most = sim_max(most, accounted_commit(rec, visit->record, false));
+    if (sim_rec_leads(rec, visit->record) || rec->n == 1) {
+        most = sim_max(most, accounted_commit(rec, visit->record, true));
+    }
+    return most;
+}
+
+/* Returns the most that the records since the node's start account for, or as
+ * much of it as covers the node's commit index. */
+static uint64_t covered_commit(const struct rule_step *s)
+{
+    const struct sim_recorder *rec = s->rec;
+    /* All members of a new cluster begin with the entry that names them. */
+    uint64_t best =
+        sim_rec_assumes(rec, s->r->node, SIM_ASSUMES_FIRST_ENTRY) ? 1 : 0;
+    SIM_REC_FOR_EACH_BACK (at, rec, s->record) {
+        best = sim_max(best, accounted_commit(rec, at, may_have_led(s, at)));
+        if (best >= s->after->commit_index ||
+            sim_rec_get(rec, at)->kind == REC_START) {
+            break;
+        }
+        if (sim_rec_fold(rec, s->r->node, at, most_accounted, 0) <= best) {
+            break;
+        }
+    }
+    return best;
+}
+
 /* Returns whether the node commits more than any message since its start has
  * allowed. */
 static bool commits_beyond_request(const struct rule_step *s)
@@ -270,22 +321,7 @@ static bool commits_beyond_request(const struct rule_step *s)
     if (!raises_commit(s) || sim_rec_leads(rec, s->record)) {
         return false;
     }
-    /* All members of a new cluster begin with the entry that names them. */
-    uint64_t best =
-        sim_rec_assumes(rec, s->r->node, SIM_ASSUMES_FIRST_ENTRY) ? 1 : 0;
-    for (uint32_t at = s->record; at != REC_NONE && best < index;) {
-        const struct rec_record *r = sim_rec_get(rec, at);
-        bool starts = r->kind == REC_START;
-        bool led = may_have_led(s, at);
-        uint64_t end = r->view.commit_index;
-        if (starts && r->view.snapshot.index > end) {
-            end = r->view.snapshot.index; /* It shows that when it restores. */
-        } else if (!starts) {
-            end = led ? r->view.last.index : allowed_commit(rec, at);
-        }
-        best = end > best ? end : best;
-        at = starts ? REC_NONE : r->before;
-    }
+    uint64_t best = covered_commit(s);
     return best < index &&
            rules__report(
                s->how,

@@ -44,22 +44,26 @@ static bool must_heed_leader(const struct rule_step *s)
               s->input->message.term > s->before->hard_state.term)));
 }
 
+/* A mark: the node hears a leader of its term, or begins with an empty disk. It
+ * has then promised nothing, because no answer had left. */
+static bool hears_leader_or_begins(const struct rec_visit *visit)
+{
+    const struct rec_record *r = visit->r;
+    return (r->kind == REC_START && r->disk.term == 0) ||
+           is_from_leader(sim_rec_input(visit->rec, visit->record),
+                          r->view.hard_state.term);
+}
+
 /* Returns how long ago the node heard a leader of its term, by its own clock,
- * which outlives a crash, or UINT64_MAX if it never did. A node that begins
- * with an empty disk has promised nothing, because no answer had left. */
+ * which outlives a crash, or UINT64_MAX if it never did. */
 static uint64_t since_leader_us(const struct sim_recorder *rec, uint32_t record)
 {
-    SIM_REC_FOR_EACH_BACK (at, rec, sim_rec_get(rec, record)->before) {
-        const struct rec_record *step = sim_rec_get(rec, at);
-        if (step->kind == REC_START && step->disk.term == 0) {
-            break;
-        }
-        if (is_from_leader(sim_rec_input(rec, at),
-                           step->view.hard_state.term)) {
-            return sim_rec_get(rec, record)->local_us - step->local_us;
-        }
-    }
-    return UINT64_MAX;
+    const struct rec_record *r = sim_rec_get(rec, record);
+    uint32_t at =
+        sim_rec_last(rec, r->node, record - 1, hears_leader_or_begins, 0);
+    return at != REC_NONE && sim_rec_get(rec, at)->kind == REC_STEP
+               ? r->local_us - sim_rec_get(rec, at)->local_us
+               : UINT64_MAX;
 }
 
 /* Returns whether the sender of the request has the node's vote already. */
@@ -130,6 +134,13 @@ static int64_t pre_votes_owed(const struct sim_recorder *rec, uint32_t record,
     return owed;
 }
 
+/* A fold, as a signed number: what the node owes `subject` since its start. */
+static uint64_t all_pre_votes_owed(const struct rec_visit *visit)
+{
+    int64_t owed = pre_votes_owed(visit->rec, visit->record, visit->subject);
+    return visit->r->kind == REC_STEP ? visit->so_far + (uint64_t)owed : 0;
+}
+
 /* Returns the latest request that the grant may answer, if each such request
  * names an older log than the node has had ever since, and otherwise NULL. A
  * node that batches events may answer any request that is still open. */
@@ -140,12 +151,10 @@ find_outdated_request(const struct rule_step *s,
     const struct sim_recorder *rec = s->rec;
     const struct rec_message *latest = NULL;
     struct sim_position own = s->after->last;
-    int64_t owed = pre_votes_owed(rec, s->record, grant->to);
-    for (uint32_t at = s->r->before; s->machine->traits.exempt.late_outputs &&
-                                     sim_rec_get(rec, at)->kind == REC_STEP;
-         at = sim_rec_get(rec, at)->before) {
-        owed += pre_votes_owed(rec, at, grant->to);
-    }
+    int64_t owed = s->machine->traits.exempt.late_outputs
+                       ? (int64_t)sim_rec_fold(rec, s->r->node, s->record,
+                                               all_pre_votes_owed, grant->to)
+                       : pre_votes_owed(rec, s->record, grant->to);
     for (uint32_t at = s->record; sim_rec_get(rec, at)->kind == REC_STEP;
          at = sim_rec_get(rec, at)->before) {
         const struct rec_message *got = sim_rec_input(rec, at);

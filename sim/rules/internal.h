@@ -30,6 +30,9 @@ struct rule_step {
     bool is_indirect;     /* Inputs besides `input` may have caused the step. */
     struct sim_text *how; /* Gets the words for a violation; may be NULL. */
     struct sim_evidence *evidence; /* Facts about a violation, or NULL. */
+    /* Someone reads `how` or `evidence`. Only then may a description walk
+     * through the past, because a Raft may break its rule at every step. */
+    bool is_shown;
 };
 
 /* A message that has left its machine, and that a rule checks. */

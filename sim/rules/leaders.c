@@ -38,10 +38,10 @@ static bool sends_transfer(const struct sim_recorder *rec, uint32_t record)
 
 /* --- commands ------------------------------------------------------------ */
 
-static bool is_same_input(const struct rec_record *a,
-                          const struct rec_record *b)
+/* A leader may put off one kind of request, and take the others. */
+static uint32_t kind_of_request(const struct rec_record *r)
 {
-    return a->input == b->input && a->in_session == b->in_session;
+    return 2u * r->input + r->in_session;
 }
 
 /* Returns whether a leader puts off a request although all of its log is
@@ -53,33 +53,68 @@ static bool defers_needlessly(const struct rec_record *r)
            (r->input == SIM_INPUT_PROPOSAL || r->input == SIM_INPUT_SESSION);
 }
 
+/* A fold: the step since which a leader has needlessly put off all requests of
+ * the kind `subject`, or 0. */
+static uint64_t first_deferral(const struct rec_visit *visit)
+{
+    const struct rec_record *r = visit->r;
+    bool leads_on = r->before != REC_NONE &&
+                    leads_term(visit->rec, r->before, r->view.hard_state.term);
+    uint64_t so_far = leads_on ? visit->so_far : 0;
+    if (r->kind != REC_STEP || kind_of_request(r) != visit->subject) {
+        return so_far;
+    }
+    if (!defers_needlessly(r)) {
+        return 0;
+    }
+    return so_far > 0 ? so_far : visit->record;
+}
+
+static bool ends_deferral(const struct rec_visit *visit)
+{
+    return visit->r->kind == REC_STEP &&
+           kind_of_request(visit->r) == visit->subject &&
+           !defers_needlessly(visit->r);
+}
+
+static bool accepts_transfer(const struct rec_visit *visit)
+{
+    return visit->r->input == SIM_INPUT_TRANSFER && visit->r->accepted;
+}
+
+static bool works_on_transfer(const struct rec_visit *visit)
+{
+    return accepts_transfer(visit) || sends_transfer(visit->rec, visit->record);
+}
+
 /* Returns for how long the leader has needlessly put off requests and taken
- * none.
- * `*transfers` says that it began a transfer meanwhile, and not just now. */
-static uint64_t deferring_for_us(const struct rule_step *s, bool *transfers)
+ * none, or 0 if it has just accepted a transfer. */
+static uint64_t deferring_for_us(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
     const struct rec_record *r = s->r;
-    uint64_t found_us = 0;
-    *transfers = false;
-    for (uint32_t at = r->before;
-         at != REC_NONE && leads_term(rec, at, r->view.hard_state.term);
-         at = sim_rec_get(rec, at)->before) {
-        const struct rec_record *step = sim_rec_get(rec, at);
-        uint64_t ago_us = r->local_us - step->local_us;
-        bool asked = step->input == SIM_INPUT_TRANSFER && step->accepted;
-        if (asked && ago_us <= grace_period_us(s)) {
-            return 0;
-        }
-        *transfers = *transfers || asked || sends_transfer(rec, at);
-        if (is_same_input(step, r)) {
-            if (!defers_needlessly(step)) {
-                return found_us;
-            }
-            found_us = ago_us;
-        }
+    uint32_t asked = sim_rec_last(rec, r->node, s->record, accepts_transfer, 0);
+    if (asked != REC_NONE &&
+        r->local_us - sim_rec_get(rec, asked)->local_us <= grace_period_us(s)) {
+        return 0;
     }
-    return found_us;
+    uint64_t first = sim_rec_fold(rec, r->node, s->record, first_deferral,
+                                  kind_of_request(r));
+    return r->local_us - sim_rec_get(rec, (uint32_t)first)->local_us;
+}
+
+/* Returns whether it has begun a transfer since it last took such a request. */
+static bool has_begun_transfer(const struct rule_step *s)
+{
+    const struct sim_recorder *rec = s->rec;
+    const struct rec_record *r = s->r;
+    uint32_t begun =
+        sim_rec_last(rec, r->node, r->before, works_on_transfer, 0);
+    uint32_t taken = sim_rec_last(rec, r->node, r->before, ends_deferral,
+                                  kind_of_request(r));
+    return begun != REC_NONE &&
+           begun >= sim_rec_standing_since(rec, s->record) &&
+           (taken == REC_NONE || begun >= taken);
 }
 
 /* Returns whether requests are put off for too long. A transfer excuses that
@@ -89,19 +124,19 @@ static bool defers_too_long(const struct rule_step *s, bool after_transfer)
     if (!defers_needlessly(s->r) || s->r->options == NULL) {
         return false;
     }
-    bool transfers;
     const char *commands =
         s->r->in_session ? "commands in sessions" : "commands";
-    uint64_t since_us = deferring_for_us(s, &transfers);
-    return since_us > 4 * grace_period_us(s) && transfers == after_transfer &&
+    uint64_t since_us = deferring_for_us(s);
+    return since_us > 4 * grace_period_us(s) &&
+           has_begun_transfer(s) == after_transfer &&
            rules__report(
                s->how,
                ", and puts off the %s of its clients, as it has done for %s, "
                "though %s",
                s->r->input == SIM_INPUT_SESSION ? "sessions" : "commands",
                sim_seconds(since_us).text,
-               transfers ? "the transfer of its leadership failed long ago"
-                         : "nothing else is under way") &&
+               after_transfer ? "the transfer of its leadership failed long ago"
+                              : "nothing else is under way") &&
            sim_show_duration(s->evidence, "requests put off for", since_us) &&
            sim_show_duration(s->evidence, "longest election timeout",
                              rules__longest_timeout_us(s)) &&
@@ -228,10 +263,22 @@ static bool leads_without_quorum(const struct rule_step *s)
         }
         uint64_t looked_us = step->local_us;
         if (between_us > looked_us + limit) {
-            return report_lost_quorum(s, members);
+            return !s->is_shown || report_lost_quorum(s, members);
         }
     }
     return false;
+}
+
+/* A mark: the node commits the latest change of the members in its log, or it
+ * starts with that committed. */
+static bool commits_members(const struct rec_visit *visit)
+{
+    const struct rec_record *r = visit->r;
+    uint64_t index = sim_rec_change_in(visit->rec, r->tip).index;
+    return r->view.commit_index >= index &&
+           (r->kind == REC_START ||
+            sim_rec_view_before(visit->rec, visit->record).commit_index <
+                index);
 }
 
 /* Returns whether a removed leader leads for longer than a transfer takes. */
@@ -249,7 +296,7 @@ static bool leads_after_removal(const struct rule_step *s)
         index > r->view.commit_index) {
         return false;
     }
-    uint32_t at = sim_rec_find_commit(rec, r->node, index, s->record);
+    uint32_t at = sim_rec_last(rec, r->node, s->record, commits_members, 0);
     if (at == REC_NONE || !leads_term(rec, at, r->view.hard_state.term) ||
         r->local_us - sim_rec_get(rec, at)->local_us <=
             2 * grace_period_us(s)) {

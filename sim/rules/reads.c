@@ -205,8 +205,10 @@ static bool outlasts_lease(const struct rule_step *s, uint32_t asked)
                  term);
     sim_show_term(s->evidence, "its lease is of", s->after->hard_state.term);
     sim_show_term(s->evidence, "another node leads", term);
-    show_transfer(s);
-    report_lease_age(s);
+    if (s->is_shown) {
+        show_transfer(s);
+        report_lease_age(s);
+    }
     return true;
 }
 

@@ -196,14 +196,10 @@ static const struct sim_rule *check_groups(const struct rule_step *s,
 
 /* A step is blamed for one rule. Safety comes first, because "keeps_rules"
  * ignores a rule about availability, which would thus hide the other. */
-static const struct sim_rule *check_step(const struct sim_recorder *rec,
-                                         uint32_t record, struct sim_text *how,
-                                         struct sim_evidence *evidence)
+static const struct sim_rule *check_step(const struct rule_step *s)
 {
-    struct rule_step s = step_of(rec, record, how);
-    s.evidence = evidence;
-    const struct sim_rule *rule = check_groups(&s, true);
-    return rule != NULL ? rule : check_groups(&s, false);
+    const struct sim_rule *rule = check_groups(s, true);
+    return rule != NULL ? rule : check_groups(s, false);
 }
 
 static bool names_check(const struct sim_rule *rule, enum sim_check check,
@@ -241,12 +237,13 @@ static const struct sim_rule *check_record(const struct sim_recorder *rec,
     }
     char buffer[HOW_SIZE];
     struct sim_text phrase = sim_text_in(buffer, sizeof buffer);
-    const struct sim_rule *rule = check_step(rec, record, &phrase, evidence);
+    struct rule_step s = step_of(rec, record, &phrase);
+    s.evidence = evidence;
+    s.is_shown = how != NULL || evidence != NULL;
+    const struct sim_rule *rule = check_step(&s);
     if (rule == NULL && record == rec->failed_record) {
         rule = rule_of_check(rec->check, &phrase);
         if (rule != NULL && rule->show != NULL && evidence != NULL) {
-            struct rule_step s = step_of(rec, record, &phrase);
-            s.evidence = evidence;
             rule->show(&s);
         }
     }

@@ -38,16 +38,6 @@ static bool is_step_or_start(const struct rec_record *r)
 
 /* --- votes --------------------------------------------------------------- */
 
-static uint64_t highest_term_shown(const struct sim_recorder *rec,
-                                   uint32_t node, uint32_t record)
-{
-    uint64_t highest = 0;
-    SIM_REC_FOR_EACH_BACK (at, rec, sim_rec_at(rec, node, record)) {
-        highest = sim_max(highest, sim_rec_get(rec, at)->view.hard_state.term);
-    }
-    return highest;
-}
-
 /* Returns whether the step refuses its vote to the candidate that asks for it,
  * although the candidate's log is as good as the node's. */
 static bool refuses_candidate(const struct rule_step *s)
@@ -73,7 +63,7 @@ bool rules__carries_vote(const struct rule_step *s)
     return has.term > had.term && has.vote == had.vote &&
            has.vote != SIM_NONE && has.vote != s->r->node &&
            refuses_candidate(s) &&
-           highest_term_shown(s->rec, has.vote, s->record) < has.term &&
+           sim_rec_first_in_term(s->rec, has.vote, has.term) > s->record &&
            rules__report(s->how,
                          ", and keeps its old vote for %u, which has not "
                          "reached that term",
@@ -89,8 +79,12 @@ static bool may_have_voted(const struct sim_recorder *rec, uint32_t voter,
 {
     bool has_left = false;
     bool has_other = false;
-    SIM_REC_FOR_EACH_BACK (at, rec, sim_rec_at(rec, voter, record)) {
+    uint32_t first = sim_rec_first_in_term(rec, voter, vote.term);
+    SIM_REC_FOR_EACH_STANDING (at, rec, sim_rec_at(rec, voter, record)) {
         struct sim_hard_state had = sim_rec_get(rec, at)->view.hard_state;
+        if (at < first) {
+            break;
+        }
         if (had.term == vote.term && had.vote == vote.vote) {
             return true;
         }
@@ -108,7 +102,9 @@ static bool may_hide_vote(const struct sim_recorder *rec, uint32_t voter,
                           uint64_t term, uint32_t record)
 {
     struct sim_position offered = sim_rec_view_before(rec, record).last;
-    SIM_REC_FOR_EACH_BACK (at, rec, record) {
+    uint32_t first = sim_rec_first_in_term(rec, voter, term);
+    for (uint32_t at = record; at != REC_NONE && at > first;
+         at = sim_rec_get(rec, at)->before) {
         const struct rec_message *sent = sim_rec_input(rec, at);
         if (sent == NULL || sent->from != voter) {
             continue;
@@ -123,6 +119,16 @@ static bool may_hide_vote(const struct sim_recorder *rec, uint32_t voter,
     return false;
 }
 
+/* A fold: the highest term for which `subject` has sent the node a vote. */
+static uint64_t highest_vote(const struct rec_visit *visit)
+{
+    const struct rec_message *got = sim_rec_input(visit->rec, visit->record);
+    bool is_vote = got != NULL && got->from == visit->subject &&
+                   got->message.kind == SIM_MESSAGE_VOTE_RESPONSE &&
+                   got->message.granted;
+    return is_vote ? sim_max(visit->so_far, got->message.term) : visit->so_far;
+}
+
 bool rules__may_have_won(const struct sim_recorder *rec, uint32_t record,
                          uint64_t term, uint32_t excluded)
 {
@@ -135,16 +141,11 @@ bool rules__may_have_won(const struct sim_recorder *rec, uint32_t record,
         rec->machines[node].traits.exempt.members_at_commit) {
         return true;
     }
-    for (uint32_t at = record; at != REC_NONE && rec->has_readable_messages;
-         at = sim_rec_get(rec, at)->before) {
-        const struct rec_message *sent = sim_rec_input(rec, at);
-        if (sent != NULL && sent->from != excluded && sent->message.granted &&
-            sent->message.kind == SIM_MESSAGE_VOTE_RESPONSE &&
-            sent->message.term >= term) {
-            sim_set_add(&votes, sent->from);
-            if (sim_configuration_is_quorum(members, &votes)) {
-                return true;
-            }
+    for (uint32_t voter = 1; voter <= rec->n && rec->has_readable_messages;
+         voter++) {
+        if (voter != excluded &&
+            sim_rec_fold(rec, node, record, highest_vote, voter) >= term) {
+            sim_set_add(&votes, voter);
         }
     }
     struct sim_hard_state vote = {.term = term, .vote = node};
@@ -233,18 +234,22 @@ bool rules__elects_older_log(const struct rule_step *s)
 static const struct rec_record *leader_of(const struct sim_recorder *rec,
                                           uint64_t term, uint32_t record)
 {
-    struct sim_set earlier = {{0}};
-    for (uint32_t at = record; at-- > 0 && sim_set_count(&earlier) < rec->n;) {
-        const struct rec_record *r = sim_rec_get(rec, at);
-        if (is_step_or_start(r) &&
-            sim_rec_has_role(&r->view, SIM_LEADER, term)) {
-            return r;
-        }
-        if (is_step_or_start(r) && r->view.hard_state.term < term) {
-            sim_set_add(&earlier, r->node);
+    const struct rec_record *found = NULL;
+    for (uint32_t node = 1; node <= rec->n; node++) {
+        uint32_t first = sim_rec_first_in_term(rec, node, term);
+        SIM_REC_FOR_EACH_STANDING (at, rec, sim_rec_at(rec, node, record - 1)) {
+            const struct rec_record *r = sim_rec_get(rec, at);
+            if (at < first || (found != NULL && r < found)) {
+                break;
+            }
+            if (is_step_or_start(r) &&
+                sim_rec_has_role(&r->view, SIM_LEADER, term)) {
+                found = r;
+                break;
+            }
         }
     }
-    return NULL;
+    return found;
 }
 
 /* Returns whether a follower changes its log other than by a snapshot. */
@@ -343,29 +348,45 @@ static bool may_have_promised(const struct rule_step *s, sim_tip entry)
     return false;
 }
 
+/* An entry of the leader's own term may have come after the record. */
+static bool has_or_may_append(const struct sim_recorder *rec, uint32_t record,
+                              sim_tip entry)
+{
+    const struct rec_record *r = sim_rec_get(rec, record);
+    return sim_log_tree_contains(rec->tree, r->tip, entry) ||
+           (r->view.hard_state.term ==
+                sim_log_tree_position(rec->tree, entry).term &&
+            sim_log_tree_contains(rec->tree, entry, r->tip));
+}
+
 /* Returns whether each leader that the node may follow in the step has the
  * entry. It may act on a request before it shows the term, so later terms count
- * too. */
+ * too. A leader's log only grows, so its first and its last record decide. */
 static bool all_leaders_have(const struct rule_step *s, sim_tip entry)
 {
     const struct sim_recorder *rec = s->rec;
-    uint64_t first = s->before->hard_state.term;
-    uint64_t own = s->after->hard_state.term;
+    uint64_t least_term = s->before->hard_state.term;
     bool is_known = false;
-    for (uint32_t at = s->record; at-- > 0;) {
-        const struct rec_record *r = sim_rec_get(rec, at);
-        if (!is_step_or_start(r) || r->view.role != SIM_LEADER ||
-            r->view.hard_state.term < first) {
-            continue;
+    for (uint32_t node = 1; node <= rec->n; node++) {
+        uint32_t first = sim_rec_first_in_term(rec, node, least_term);
+        SIM_REC_FOR_EACH_STANDING (at, rec,
+                                   sim_rec_at(rec, node, s->record - 1)) {
+            const struct rec_record *r = sim_rec_get(rec, at);
+            if (at < first) {
+                break;
+            }
+            if (!is_step_or_start(r) || r->view.role != SIM_LEADER ||
+                r->view.hard_state.term < least_term) {
+                continue;
+            }
+            if (!has_or_may_append(rec, at, entry) ||
+                !has_or_may_append(rec, sim_rec_standing_since(rec, at),
+                                   entry)) {
+                return false;
+            }
+            is_known = is_known ||
+                       r->view.hard_state.term == s->after->hard_state.term;
         }
-        /* An entry of its own term may have come after this step. */
-        if (!sim_log_tree_contains(rec->tree, r->tip, entry) &&
-            !(r->view.hard_state.term ==
-                  sim_log_tree_position(rec->tree, entry).term &&
-              sim_log_tree_contains(rec->tree, entry, r->tip))) {
-            return false;
-        }
-        is_known = is_known || r->view.hard_state.term == own;
     }
     return is_known;
 }
@@ -439,15 +460,15 @@ static bool is_on_minority(const struct rule_step *s, sim_tip entry,
     const struct sim_configuration *members =
         sim_rec_members_of(rec, s->record);
     uint64_t index = log_length(rec, entry);
-    struct sim_set seen = {{0}};
-    *holders = seen;
-    for (uint32_t at = s->record + 1; at-- > 0 && members != NULL;) {
+    uint32_t first = sim_rec_first_with(rec, entry);
+    *holders = (struct sim_set){{0}};
+    if (members == NULL) {
+        return false;
+    }
+    for (uint32_t at = s->record + 1; at-- > first;) {
         const struct rec_record *r = sim_rec_get(rec, at);
-        if (!is_step_or_start(r)) {
-            continue;
-        }
-        sim_set_add(&seen, r->node);
-        if (!sim_log_tree_contains(rec->tree, r->tip, entry)) {
+        if (!is_step_or_start(r) ||
+            !sim_log_tree_contains(rec->tree, r->tip, entry)) {
             continue;
         }
         sim_set_add(holders, r->node);
@@ -457,7 +478,12 @@ static bool is_on_minority(const struct rule_step *s, sim_tip entry,
             return false;
         }
     }
-    return sim_set_count(&seen) == rec->n;
+    for (uint32_t node = 1; node <= rec->n; node++) {
+        if (sim_rec_at(rec, node, s->record) == REC_NONE) {
+            return false; /* Its disk has not been seen. */
+        }
+    }
+    return true;
 }
 
 static bool relies_on_minority(const struct rule_step *s, uint64_t index)

@@ -33,21 +33,22 @@ static bool term_falls(const struct rule_step *s)
            sim_show_term(s->evidence, "it was in", was);
 }
 
-/* Returns whether the node may believe that a leader exists (paper, 6). A newer
+/* A fold: whether the node may believe that a leader exists (paper, 6). A newer
  * term makes it forget which node that is, but need not end that belief. Its
  * own campaign does. */
+static uint64_t believes_in_leader(const struct rec_visit *visit)
+{
+    const struct rec_record *r = visit->r;
+    if (r->view.role == SIM_LEADER || r->view.leader != SIM_NONE) {
+        return true;
+    }
+    return r->kind == REC_STEP && r->view.role == SIM_FOLLOWER && visit->so_far;
+}
+
 static bool may_believe_in_leader(const struct rule_step *s)
 {
-    SIM_REC_FOR_EACH_BACK (at, s->rec, s->r->before) {
-        const struct rec_record *r = sim_rec_get(s->rec, at);
-        if (r->view.role == SIM_LEADER || r->view.leader != SIM_NONE) {
-            return true;
-        }
-        if (r->kind != REC_STEP || r->view.role != SIM_FOLLOWER) {
-            break;
-        }
-    }
-    return false;
+    return sim_rec_fold(s->rec, s->r->node, s->record - 1, believes_in_leader,
+                        0) != 0;
 }
 
 /* Returns whether the node may ignore a candidate, because it leads or hears a
@@ -90,6 +91,34 @@ static bool reveals_term(const struct rule_step *s)
     return false;
 }
 
+static bool is_answer_to(const struct rec_message *sent, uint32_t leader)
+{
+    return sent->to == leader &&
+           sent->message.kind == SIM_MESSAGE_APPEND_RESPONSE;
+}
+
+/* A fold, as a signed number: the node's answers to the leader `subject` since
+ * its start, less all that it got from that leader. */
+static uint64_t surplus_of_answers(const struct rec_visit *visit)
+{
+    const struct sim_recorder *rec = visit->rec;
+    const struct rec_message *got = sim_rec_input(rec, visit->record);
+    uint64_t surplus = visit->r->kind == REC_STEP ? visit->so_far : 0;
+    SIM_REC_FOR_EACH_SENT (i, rec, visit->record) {
+        surplus += is_answer_to(&rec->messages[i], visit->subject);
+    }
+    return surplus - (got != NULL && got->from == visit->subject);
+}
+
+/* A mark: the node starts, or stays behind the term of `subject`'s message. */
+static bool stays_behind(const struct rec_visit *visit)
+{
+    const struct rec_message *got = sim_rec_input(visit->rec, visit->record);
+    return visit->r->kind == REC_START ||
+           (got != NULL && got->from == visit->subject &&
+            got->message.term > visit->r->view.hard_state.term);
+}
+
 /* Returns whether the leader of the step's request got more answers from the
  * node than it sent requests in terms that the node has reached. The node has
  * then seen a newer term, whenever its threads ran. One more answer is allowed,
@@ -97,30 +126,28 @@ static bool reveals_term(const struct rule_step *s)
 static bool answers_newer_leader(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
+    uint32_t node = s->r->node;
     uint32_t leader = s->input->from;
-    int64_t surplus = 0;
+    uint64_t term = s->after->hard_state.term;
     if (!rules__receives(s, SIM_MESSAGE_APPEND_REQUEST) ||
         sim_rec_first_sent(rec, s->record, SIM_MESSAGE_APPEND_RESPONSE) ==
             NULL) {
         return false;
     }
-    for (uint32_t at = s->record; sim_rec_get(rec, at)->kind == REC_STEP;
-         at = sim_rec_get(rec, at)->before) {
-        const struct rec_message *got = sim_rec_input(rec, at);
-        surplus -= got != NULL && got->from == leader &&
-                   got->message.term <= s->after->hard_state.term;
-        SIM_REC_FOR_EACH_SENT (i, rec, at) {
-            const struct rec_message *sent = &rec->messages[i];
-            if (sent->to != leader ||
-                sent->message.kind != SIM_MESSAGE_APPEND_RESPONSE) {
-                continue;
-            }
-            if (at == s->record && sent->message.granted &&
-                sent->message.term > s->after->hard_state.term) {
-                return true;
-            }
-            surplus++;
+    SIM_REC_FOR_EACH_SENT (i, rec, s->record) {
+        const struct rec_message *sent = &rec->messages[i];
+        if (is_answer_to(sent, leader) && sent->message.granted &&
+            sent->message.term > term) {
+            return true;
         }
+    }
+
+    int64_t surplus =
+        (int64_t)sim_rec_fold(rec, node, s->record, surplus_of_answers, leader);
+    for (uint32_t at = sim_rec_last(rec, node, s->record, stays_behind, leader);
+         surplus <= 1 && sim_rec_get(rec, at)->kind == REC_STEP;
+         at = sim_rec_last(rec, node, at - 1, stays_behind, leader)) {
+        surplus += sim_rec_input(rec, at)->message.term > term;
     }
     return surplus > 1;
 }
@@ -409,23 +436,36 @@ static bool leads_as_non_voter(const struct rule_step *s)
            sim_show_members(s->evidence, "members", members);
 }
 
+static bool asks_for_pre_votes(const struct sim_recorder *rec, uint32_t record)
+{
+    return sim_rec_first_sent(rec, record, SIM_MESSAGE_PRE_VOTE_REQUEST) !=
+           NULL;
+}
+
+static bool asks_for_or_gets_pre_vote(const struct rec_visit *visit)
+{
+    const struct rec_message *got = sim_rec_input(visit->rec, visit->record);
+    return (got != NULL && got->message.granted &&
+            got->message.kind == SIM_MESSAGE_PRE_VOTE_RESPONSE) ||
+           asks_for_pre_votes(visit->rec, visit->record);
+}
+
 static bool ignores_won_pre_vote(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
+    uint32_t node = s->r->node;
     if (s->after->role != SIM_PRE_CANDIDATE ||
         s->before->role != SIM_PRE_CANDIDATE) {
         return false;
     }
     struct sim_set votes = {{0}};
-    sim_set_add(&votes, s->r->node);
-    for (uint32_t at = s->record;
-         at != REC_NONE &&
-         sim_rec_first_sent(rec, at, SIM_MESSAGE_PRE_VOTE_REQUEST) == NULL;
-         at = sim_rec_get(rec, at)->before) {
+    sim_set_add(&votes, node);
+    for (uint32_t at =
+             sim_rec_last(rec, node, s->record, asks_for_or_gets_pre_vote, 0);
+         at != REC_NONE && !asks_for_pre_votes(rec, at);
+         at = sim_rec_last(rec, node, at - 1, asks_for_or_gets_pre_vote, 0)) {
         const struct rec_message *sent = sim_rec_input(rec, at);
-        if (sent != NULL && sent->message.granted &&
-            sent->message.kind == SIM_MESSAGE_PRE_VOTE_RESPONSE &&
-            sent->message.term == s->after->hard_state.term + 1) {
+        if (sent->message.term == s->after->hard_state.term + 1) {
             sim_set_add(&votes, sent->from);
         }
     }

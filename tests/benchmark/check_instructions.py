@@ -22,7 +22,6 @@ MEASURE need not be built.
 
 import json
 import os
-import subprocess
 import sys
 import tempfile
 
@@ -85,22 +84,15 @@ def command_of(measure, name, folder):
     return [measure, path, *options]
 
 
-def stripped(program, folder):
-    """There are compilers whose information for debuggers valgrind cannot read."""
-    bare = os.path.join(folder, os.path.basename(program))
-    subprocess.run(["strip", "--strip-debug", "-o", bare, program], check=True)
-    return bare
-
-
 def count(measure):
     """{run: instructions a step}"""
     jobs = os.cpu_count() or 1
     with tempfile.TemporaryDirectory() as folder:
         optimized = os.path.join(os.path.dirname(measure), "../raftsim-optimized")
-        raftsim = stripped(optimized, folder)
+        raftsim = callgrind.stripped(optimized, folder)
         parts = {}
         if "--quick" not in sys.argv:
-            measure = stripped(measure, folder)
+            measure = callgrind.stripped(measure, folder)
             parts = {name: command_of(measure, name, folder) for name in RUNS}
         wholes = {
             name: [raftsim, "run", os.path.join(TOP, file), *options]

@@ -16,6 +16,10 @@ if counts_instructions
       workdir: source,
     )
   endforeach
+  test('rules_cost', find_program('check_rules.py'), args: rules_meter,
+    suite: ['benchmark_long', 'long'],
+    timeout: 300,
+  )
   test('script_cost', find_program('check_script.py'), args: measure,
     suite: ['benchmark_long', 'long'],
     timeout: 300,

@@ -74,6 +74,30 @@ def parse(lines):
     return costs
 
 
+def parse_functions(lines):
+    """The instructions of each function together with those of its callees."""
+    names = {}
+    costs = collections.Counter()
+    function = None
+    for line in lines:
+        line = line.rstrip("\n")
+        match = _NAME.match(line)
+        if match and _KINDS[match.group(1)] == "function":
+            key, number, name = match.groups()
+            names[number] = names.get(number, name)
+            function = names[number] if key == "fn" else function
+        elif match := _COST.match(line):
+            costs[function] += int(match.group(1))
+    return costs
+
+
+def stripped(program, folder):
+    """There are compilers whose information for debuggers valgrind cannot read."""
+    bare = os.path.join(folder, os.path.basename(program))
+    subprocess.run(["strip", "--strip-debug", "-o", bare, program], check=True)
+    return bare
+
+
 def run(command, *options, within="measured*"):
     """Runs it under callgrind; its output, and the lines of the profile."""
     with tempfile.TemporaryDirectory() as folder:

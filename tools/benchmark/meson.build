@@ -12,6 +12,12 @@ measure = executable('measure', 'measure.c', 'meter.c',
   build_by_default: false,
 )
 
+# Without optimization across files, each rule and query keeps its name.
+rules_meter = executable('rules', 'rules.c',
+  dependencies: [builtin, sim, dl],
+  build_by_default: false,
+)
+
 # raft/ without the simulator.
 executable('alone', 'alone.c', 'meter.c',
   c_args: whole_c_args,
