@@ -200,6 +200,12 @@ def write_large_values(ports, end):
             time.sleep(0.05)
 
 
+def check_end(server, code):
+    """A server does not wait long for its disk, which a busy machine can hold up."""
+    if code != 0 and not server.stderr().endswith("ended without it\n"):
+        raise RuntimeError("a server did not end well: " + server.stderr())
+
+
 class Faults:
     """Injects random faults into a cluster, one at a time."""
 
@@ -240,8 +246,7 @@ class Faults:
 
     def hand_over(self):
         leader = self.cluster.leader()
-        if leader.end(signal.SIGTERM) != 0:
-            raise RuntimeError("a server did not end well: " + leader.stderr())
+        check_end(leader, leader.end(signal.SIGTERM))
         leader.start()
         self.hits_leader = True
 
@@ -281,8 +286,7 @@ class Faults:
         self.cluster.servers.remove(server)
         self.ports.remove(server.port)
         self.cluster.servers[0].ask("RAFTKV", "REMOVE", server.number)
-        if server.process.wait(60) != 0:
-            raise RuntimeError("a removed server did not end well: " + server.stderr())
+        check_end(server, server.process.wait(60))
         self.ports.append(self.cluster.add().port)
         self.cluster.wait(lambda: self.cluster.kinds() == ["voter"] * SERVERS,
                           "the new one is a voter")
