@@ -113,7 +113,7 @@ static struct reruns reruns_new(const struct tracer *tracer)
     reruns.plan.on_tick = take_turn;
     reruns.plan.wants_last_steps = true;
     reruns.plan.silence_us =
-        DIAGNOSIS_LIMIT_US +
+        WORKERS_DIAGNOSIS_US +
         sim_max(reruns.plan.silence_us, node_run_timeout_us(tracer->type));
     return reruns;
 }

@@ -108,6 +108,17 @@ size_t blocks_count(void)
     return blocks.count;
 }
 
+uintptr_t blocks_next(size_t *cursor)
+{
+    while (*cursor < blocks.capacity) {
+        uintptr_t key = blocks.slots[(*cursor)++].key;
+        if (key != 0) {
+            return ~key;
+        }
+    }
+    return 0;
+}
+
 const struct sim_node_call *blocks_origin(uintptr_t address)
 {
     const struct block *slot = slot_of(~address);

@@ -14,6 +14,10 @@ void blocks_begin(void);
 
 size_t blocks_count(void);
 
+/* Returns the address of the next block of the set, or 0 after the last.
+ * `*cursor` is 0 at first. */
+uintptr_t blocks_next(size_t *cursor);
+
 /* Returns the call that allocated a block of the set, or NULL for any other
  * address. Its `number` counts the allocations since blocks_begin(). */
 const struct sim_node_call *blocks_origin(uintptr_t address);

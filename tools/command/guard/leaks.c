@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/table.h"
 #include "sim/base/text.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/guard/blocks.h"
@@ -45,6 +46,9 @@ static struct {
     bool is_watching; /* A run has begun since the latest check. */
     char sought[CRASH_SITE_SIZE];
     struct strvec remarks;
+    /* For the name of each site at which a search has found a leak, its remark.
+     * That is empty if only other leaked blocks pointed to the site's. */
+    struct sim_table known_sites;
 } leaks;
 
 bool leaks_is_site(const char *site)
@@ -125,6 +129,14 @@ static void add_frames(struct sim_text *text, const struct user_stack *stack,
     }
 }
 
+static void name_site(const struct lsan_leak *leak, char name[CRASH_SITE_SIZE])
+{
+    struct user_stack stack = user_stack_of(leak);
+    struct sim_text text = sim_text_in(name, CRASH_SITE_SIZE);
+    sim_text_put(&text, LSAN_ERROR "leak");
+    add_frames(&text, &stack, 0, stack.n_in_site);
+}
+
 /* Fills `sites`, and returns their number. What a leaked block points to is not
  * a leak of its own, but a cycle has no direct leak. */
 static size_t group_by_site(const struct lsan_leaks *found, bool are_direct,
@@ -136,13 +148,10 @@ static size_t group_by_site(const struct lsan_leaks *found, bool are_direct,
         if (leak->is_direct != are_direct) {
             continue;
         }
-        struct user_stack stack = user_stack_of(leak);
-        struct sim_text name = sim_text_in(sites[count].name, CRASH_SITE_SIZE);
-        sim_text_put(&name, LSAN_ERROR "leak");
-        add_frames(&name, &stack, 0, stack.n_in_site);
+        name_site(leak, sites[count].name);
 
         struct site *site = sites;
-        while (strcmp(site->name, name.bytes) != 0) {
+        while (strcmp(site->name, sites[count].name) != 0) {
             site++;
         }
         count += site->first == NULL ? 1 : 0;
@@ -153,6 +162,67 @@ static size_t group_by_site(const struct lsan_leaks *found, bool are_direct,
         site->n_blocks += leak->n_blocks;
     }
     return count;
+}
+
+static const char *remark_of_known(const char *site)
+{
+    const uint8_t *remark;
+    uint32_t size;
+    return sim_table_get(&leaks.known_sites, (const uint8_t *)site,
+                         (uint32_t)strlen(site), &remark, &size)
+               ? (const char *)remark
+               : NULL;
+}
+
+static void remember_site(const char *site, const char *remark)
+{
+    sim_table_put(&leaks.known_sites, (const uint8_t *)site,
+                  (uint32_t)strlen(site), (const uint8_t *)remark,
+                  (uint32_t)strlen(remark) + 1);
+}
+
+static void remember_all_sites(const struct lsan_leaks *found)
+{
+    for (size_t i = 0; i < found->count; i++) {
+        char site[CRASH_SITE_SIZE];
+        name_site(&found->items[i], site);
+        if (remark_of_known(site) == NULL) {
+            remember_site(site, "");
+        }
+    }
+}
+
+/* A search takes many times as long as a run. If each remaining block is from a
+ * site that is known to leak, this repeats their remarks and returns true. */
+static bool repeat_known_remarks(void)
+{
+    struct sim_table stacks = {0}; /* Those that have been looked up. */
+    bool are_known = leaks.known_sites.count > 0;
+    size_t cursor = 0;
+    for (uintptr_t block; are_known && (block = blocks_next(&cursor)) != 0;) {
+        struct lsan_leak leak;
+        lsan_stack_of(block, &leak);
+        size_t n_stacks = stacks.count;
+        sim_table_put(&stacks, (const uint8_t *)leak.frames,
+                      (uint32_t)(leak.n_frames * sizeof *leak.frames), NULL, 0);
+        if (stacks.count == n_stacks) {
+            continue;
+        }
+
+        char site[CRASH_SITE_SIZE];
+        name_site(&leak, site);
+        const char *remark = remark_of_known(site);
+        are_known = remark != NULL;
+        if (are_known && remark[0] != '\0' &&
+            !strvec_has(&leaks.remarks, remark)) {
+            strvec_add(&leaks.remarks, "%s", remark);
+        }
+    }
+    sim_table_clear(&stacks);
+    if (!are_known) {
+        strvec_free(&leaks.remarks);
+    }
+    return are_known;
 }
 
 /* --- reports -------------------------------------------------------------- */
@@ -173,6 +243,7 @@ static void add_remark(const struct site *site)
     }
     terminal_make_plain(text.bytes, TERMINAL_ONE_LINE);
     strvec_add(&leaks.remarks, "%s.", text.bytes);
+    remember_site(site->name, leaks.remarks.items[leaks.remarks.count - 1]);
     free(text.bytes);
 }
 
@@ -243,8 +314,13 @@ void leaks_check(bool may_fail)
 
     bool fails = may_fail && (sanitizer_leak_mode() == LEAKS_FAIL ||
                               leaks_is_site(leaks.sought));
+    if (!fails && repeat_known_remarks()) {
+        strvec_sort(&leaks.remarks);
+        return;
+    }
     struct lsan_leaks found = {0};
     const char *obstacle = lsan_find(&found);
+    remember_all_sites(&found);
     if (obstacle != NULL && fails) {
         complain("cannot search for leaks, because %s", obstacle);
         guard_give_up();
@@ -265,6 +341,7 @@ void leaks_check(bool may_fail)
     for (size_t i = 0; i < count; i++) {
         add_remark(&sites[i]);
     }
+    strvec_sort(&leaks.remarks);
     free(sites);
     free(found.items);
 }

@@ -103,6 +103,18 @@ static void read_report(const struct runtime *runtime, const char *report,
     }
 }
 
+void lsan_stack_of(uintptr_t block, struct lsan_leak *leak)
+{
+    static struct runtime runtime; /* It is asked for each block of a run. */
+    int thread;
+    bool has_function =
+        runtime.get_stack != NULL ||
+        find_function(&runtime.get_stack, "__asan_get_alloc_stack");
+    leak->n_frames = has_function ? runtime.get_stack(block, leak->frames,
+                                                      LSAN_MAX_FRAMES, &thread)
+                                  : 0;
+}
+
 const char *lsan_find(struct lsan_leaks *leaks)
 {
     struct runtime runtime = {.base = {check_in_child}};

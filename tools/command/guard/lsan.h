@@ -34,6 +34,9 @@ struct lsan_leaks {
     size_t count, capacity;
 };
 
+/* Sets the frames of `leak` to those that have allocated the block. */
+void lsan_stack_of(uintptr_t block, struct lsan_leak *leak);
+
 /* Appends the leaks that no earlier call has found. Returns NULL, or a clause
  * that says why it cannot search. */
 const char *lsan_find(struct lsan_leaks *leaks);

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "sim/configuration.h"
 #include "tools/command/cli/strvec.h"
@@ -20,8 +21,11 @@
 /* Only so much of each variable is watched. */
 #define MAX_VARIABLE_BYTES ((size_t)64 << 10)
 
-/* The watch ends after so many bytes, so that no run seems to hang. */
-#define MAX_COMPARED_BYTES (UINT64_C(1) << 28)
+/* The watch ends after so many bytes, so that it stays cheap. */
+#define MAX_COMPARED_BYTES (UINT64_C(1) << 26)
+
+/* All of a large variable is compared only once in so many calls. */
+#define CALLS_PER_SURVEY 1024u
 
 #define MAX_NAMES 3u
 #define MIN_PAGE_BYTES 4096u
@@ -34,6 +38,9 @@ struct variable {
     size_t size;
     uint8_t *copy;
     uint8_t *writers; /* The node that has changed each byte last. */
+    /* This range is compared after each call. In a large variable, it has only
+     * the bytes that have been seen to change, and those between them. */
+    size_t from, until;
     bool has_two_writers;
     /* So far, it has changed in just those steps that follow a step of another
      * node. That is how an adapter notes which node is running. */
@@ -45,39 +52,74 @@ static struct statics {
     struct variable *items;
     size_t count, capacity;
     struct sim_node_call previous;
-    uint64_t compared_bytes;
+    uint64_t n_calls, compared_bytes;
 } statics;
 
-/* A large variable may have a guard page, as the stack of a coroutine does. */
-static bool is_readable(const struct variable *variable)
+static bool is_large(const struct variable *variable)
 {
-    static uint8_t scratch[MAX_VARIABLE_BYTES];
-    const struct iovec to = {scratch, variable->size};
-    const struct iovec from = {(void *)variable->bytes, variable->size};
-    return variable->size < MIN_PAGE_BYTES ||
-           process_vm_readv(getpid(), &to, 1, &from, 1, 0) ==
-               (ssize_t)variable->size;
+    return variable->size >= MIN_PAGE_BYTES;
 }
 
 /* A symbol's size may include ASan's red zone, so memcmp() must not read it. */
-__attribute__((no_sanitize_address)) static bool
-take_changes(struct variable *variable, uint32_t node)
+__attribute__((no_sanitize_address)) static void
+read_small(const struct variable *variable, uint8_t *into)
 {
-    if (!is_readable(variable)) {
-        variable->size = 0;
+    typedef uint64_t any_word __attribute__((may_alias, aligned(1)));
+    const volatile uint8_t *bytes = variable->bytes;
+    size_t at = 0;
+    for (; at + sizeof(any_word) <= variable->size; at += sizeof(any_word)) {
+        *(any_word *)(into + at) = *(const volatile any_word *)(bytes + at);
     }
-    bool has_changed = false;
-    for (size_t i = 0; i < variable->size; i++) {
-        uint8_t byte = variable->bytes[i];
-        if (byte != variable->copy[i]) {
+    for (; at < variable->size; at++) {
+        into[at] = bytes[at];
+    }
+}
+
+/* A large variable may have a guard page, as the stack of a coroutine does. */
+static bool read_large(const struct variable *variable, size_t from,
+                       size_t until, uint8_t *into)
+{
+    const struct iovec to = {into + from, until - from};
+    const struct iovec source = {(void *)(variable->bytes + from),
+                                 until - from};
+    return process_vm_readv(getpid(), &to, 1, &source, 1, 0) ==
+           (ssize_t)(until - from);
+}
+
+/* Attributes the changes in a range to `node`, which is SIM_NONE if that is not
+ * known. Returns whether there are any. */
+static bool take_changes(struct variable *variable, size_t from, size_t until,
+                         uint32_t node)
+{
+    static uint8_t now[MAX_VARIABLE_BYTES];
+    if (from == until) {
+        return false;
+    }
+    if (!is_large(variable)) {
+        read_small(variable, now);
+    } else if (!read_large(variable, from, until, now)) {
+        variable->size = variable->from = variable->until = 0;
+        return false;
+    }
+    statics.compared_bytes += until - from;
+    if (memcmp(now + from, variable->copy + from, until - from) == 0) {
+        return false;
+    }
+
+    for (size_t i = from; i < until; i++) {
+        if (now[i] != variable->copy[i]) {
             uint32_t writer = variable->writers[i];
-            variable->has_two_writers |= writer != SIM_NONE && writer != node;
+            variable->has_two_writers |=
+                writer != SIM_NONE && node != SIM_NONE && writer != node;
             variable->writers[i] = (uint8_t)node;
-            variable->copy[i] = byte;
-            has_changed = true;
+            variable->copy[i] = now[i];
+            bool is_first = variable->from == variable->until;
+            variable->from =
+                is_first || i < variable->from ? i : variable->from;
+            variable->until = sim_max(variable->until, i + 1);
         }
     }
-    return has_changed;
+    return true;
 }
 
 /* Counters for coverage and the data of sanitizers have reserved names. */
@@ -105,7 +147,9 @@ static void add_variable(const struct symbol_variable *symbol, uintptr_t bias)
         .copy = sim_calloc(size, 1),
         .writers = sim_calloc(size, 1),
         .names_current_node = true};
-    take_changes(&variable, SIM_NONE);
+    take_changes(&variable, 0, size, SIM_NONE);
+    variable.from = 0;
+    variable.until = is_large(&variable) ? 0 : variable.size;
     SIM_PUSH(statics.items, statics.count, statics.capacity, variable);
 }
 
@@ -156,6 +200,11 @@ void statics_compare(void)
     bool are_steps = call.function == SIM_FUNCTION_STEP &&
                      statics.previous.function == SIM_FUNCTION_STEP;
     bool is_other_node = call.node != statics.previous.node;
+    bool creates = call.function == SIM_FUNCTION_CREATE;
+    bool surveys = creates || ++statics.n_calls % CALLS_PER_SURVEY == 0;
+    /* A survey knows the writer only if the previous call had one too. */
+    uint32_t surveyed_node =
+        creates && statics.n_calls == 0 ? call.node : SIM_NONE;
     statics.previous = call;
     if (statics.compared_bytes > MAX_COMPARED_BYTES) {
         return;
@@ -166,8 +215,11 @@ void statics_compare(void)
         if (is_shared(variable)) {
             continue;
         }
-        bool has_changed = take_changes(variable, call.node);
-        statics.compared_bytes += variable->size;
+        bool has_changed =
+            take_changes(variable, variable->from, variable->until, call.node);
+        if (surveys && is_large(variable)) {
+            take_changes(variable, 0, variable->size, surveyed_node);
+        }
         if (are_steps && has_changed != is_other_node) {
             variable->names_current_node = false;
         }

@@ -17,6 +17,7 @@
 #include "tools/command/failure/post_mortem.h"
 #include "tools/command/failure/replay_state.h"
 #include "tools/command/load/node.h"
+#include "tools/command/process/crash_record.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/guide.h"
 #include "tools/command/runner/runner.h"
@@ -529,6 +530,15 @@ static bool was_terminated(const struct child_end *end)
              end->code == SIGHUP));
 }
 
+/* Returns whether the run was over in time, and only its diagnosis was not. */
+static bool has_slow_diagnosis(const struct job *job,
+                               const struct child_end *end)
+{
+    return (end->kind == CHILD_SILENT || end->kind == CHILD_CPU_LIMIT) &&
+           end->record != NULL && end->record->is_diagnosing != 0 &&
+           end->record->cause != CRASH_HANG && job->request.identify;
+}
+
 /* Handles a worker that is gone and has not reported its run. */
 static void take_lost_worker(struct driver *driver, uint32_t number,
                              const struct child_end *end)
@@ -548,6 +558,9 @@ static void take_lost_worker(struct driver *driver, uint32_t number,
     if (!is_final && driver->workers[number].argv.count > 0) {
         /* It may have died of what earlier jobs left in it. No outcome may
          * depend on which they were. */
+        resume(driver, job);
+    } else if (has_slow_diagnosis(job, end)) {
+        job->request.identify = false;
         resume(driver, job);
     } else if (death.is_memory_limit && job->refusal != REFUSAL_NEVER) {
         take_memory_limit(driver, number, &death);

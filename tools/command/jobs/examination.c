@@ -67,10 +67,8 @@ static void request_run(struct examination *self, struct run_request request,
                              .refusal = origin->refusal,
                              .take = keep_answer,
                              .end = end_run};
-    if (request.diagnose) {
-        self->job.limits.cpu_us += DIAGNOSIS_LIMIT_US;
-        self->job.limits.silence_us += DIAGNOSIS_LIMIT_US;
-        self->job.limits.step_us += DIAGNOSIS_LIMIT_US;
+    if (request.diagnose) { /* It follows a step by its instructions. */
+        self->job.limits.step_us += WORKERS_DIAGNOSIS_US;
     }
 }
 
@@ -237,6 +235,8 @@ static void take_trace(struct examination *self)
     const struct failed_run *again = self->answer.failure;
     if (again != NULL && failure_equal(&again->id, &self->failure->id)) {
         failed_run_set(&self->failure->diagnosis, sim_strdup(again->diagnosis));
+    } else if (again != NULL && failure_is_hang(&again->id)) {
+        return; /* Without its place, it cannot be told from an old cause. */
     }
     compare_prefixes(self);
 }
@@ -315,7 +315,9 @@ static void proceed(struct examination *self)
         if (examiner->against != NULL) {
             self->failure->examined = compare(self->failure, &self->other);
         }
-        if (!self->failure->examined.is_done) {
+        /* The driver drops `identify` if that has taken too long. */
+        if (!self->failure->examined.is_done &&
+            self->origin->request.identify) {
             trace(self);
         }
     }

@@ -18,9 +18,6 @@
 #include "tools/command/jobs/driver.h"
 #include "tools/command/jobs/outcome.h"
 
-/* A diagnosis takes several runs, and has hung if it takes this much longer. */
-#define DIAGNOSIS_LIMIT_US UINT64_C(600000000)
-
 /* Derive from it to add context. */
 struct examiner {
     /* Returns whether to examine this failure. */

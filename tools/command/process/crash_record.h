@@ -69,6 +69,9 @@ struct crash_record {
     /* It is not 0 once a node that is a program has spent a second in a step.
      */
     volatile uint32_t had_slow_step;
+    /* It is not 0 from the end of a run until its result is printed. raftsim
+     * then repeats and explains the run, which is not the node's time. */
+    volatile uint32_t is_diagnosing;
 
     struct crash_stack stack;
     char objects[CRASH_MAX_OBJECTS][CRASH_PATH_SIZE]; /* "" ends the list. */

@@ -439,7 +439,18 @@ static void time_out(struct job *job, enum child_end_kind reason)
     child_kill(&worker->child, reason);
 }
 
-static void enforce(struct job *job)
+uint64_t pool_time_with_diagnosis_us(uint64_t silence_us)
+{
+    return (1 + WORKERS_REPEATS) * silence_us + WORKERS_DIAGNOSIS_US;
+}
+
+static bool is_diagnosing(const struct pool_worker *worker)
+{
+    const struct crash_record *record = worker->crash_file.record;
+    return record != NULL && record->is_diagnosing != 0;
+}
+
+static void enforce(struct job *job, bool was_diagnosing)
 {
     const struct pool_limits *limits = &job->limits;
     struct pool_worker *worker = &job->worker;
@@ -460,8 +471,11 @@ static void enforce(struct job *job)
                child_cpu_us(&worker->child) >= limits->cpu_us) {
         time_out(job, CHILD_CPU_LIMIT);
     } else if (limits->silence_us > 0 &&
-               stopwatch_has_reached(&worker->silence, worker->child.pid,
-                                     limits->silence_us)) {
+               stopwatch_has_reached(
+                   &worker->silence, worker->child.pid,
+                   was_diagnosing
+                       ? pool_time_with_diagnosis_us(limits->silence_us)
+                       : limits->silence_us)) {
         time_out(job, CHILD_SILENT);
     }
 }
@@ -482,8 +496,10 @@ static void look_at_workers(struct pool *pool)
         struct job *job = pool->running[i];
         struct child *child = &job->worker.child;
         bool was_open = child->out >= 0;
+        /* The line that ends a diagnosis comes before the flag is cleared. */
+        bool was_diagnosing = is_diagnosing(&job->worker);
         read_output(&job->worker);
-        enforce(job);
+        enforce(job, was_diagnosing);
         /* Only a wait reads the pipe of a deputy. */
         bool may_be_ending = job->is_deputy || (was_open && child->out < 0);
         if (child_wait(child, may_be_ending ? ENDING_US : 0)) {

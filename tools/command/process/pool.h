@@ -55,6 +55,11 @@
 /* A run takes some milliseconds, seldom a second. */
 #define WORKERS_SILENCE_US UINT64_C(30000000)
 
+/* A worker's `is_diagnosing` gives it this many limits of a run for repeating
+ * that, and so much time for the rest of the diagnosis. */
+#define WORKERS_REPEATS 4u
+#define WORKERS_DIAGNOSIS_US UINT64_C(600000000)
+
 /* 0: no limit. */
 struct pool_limits {
     uint64_t cpu_us;       /* processor time of the worker in all */
@@ -87,6 +92,10 @@ struct pool_options {
 };
 
 struct pool;
+
+/* Returns how long a run with this limit may take together with its diagnosis.
+ */
+uint64_t pool_time_with_diagnosis_us(uint64_t silence_us);
 
 /* How many workers the machine has processors for, at least 1. */
 uint32_t pool_processors(void);

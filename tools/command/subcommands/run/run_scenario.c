@@ -27,6 +27,7 @@
 #include "tools/command/failure/failure.h"
 #include "tools/command/failure/regression.h"
 #include "tools/command/load/line_counters.h"
+#include "tools/command/process/crash_record.h"
 #include "tools/command/program/cost.h"
 #include "tools/command/program/lines.h"
 #include "tools/command/program/notes.h"
@@ -574,6 +575,7 @@ static enum exit_code run_once(struct run *run, const char *path,
                       !run_is_brief(run) && !run->many_seeds;
     run->runner.tail = keeps_tail ? &tail : NULL;
     make_run(run, &report, bar ? &run->bar : NULL, &outcome, &difference);
+    crash_record_own()->is_diagnosing = true;
     report.samples = run->runner.samples;
     run->runner.samples = NULL;
     add_changes(run->changes, &remarks, run->runner.expectations);
@@ -640,6 +642,7 @@ static enum exit_code run_once(struct run *run, const char *path,
                          : program_take_cost(simulation->node_type);
     report.cost = run->request.identify ? &cost : NULL;
     print_with_commands(run, &report, surplus);
+    crash_record_own()->is_diagnosing = false;
     enum exit_code code = report_exit_code(&report);
     diagnosis_clear(&diagnosis);
     free(saved_path);
