@@ -46,9 +46,16 @@ sim_members__flags(const struct sim_configuration *members, uint32_t id)
 static inline size_t sim_members__write(const struct sim_configuration *members,
                                         uint8_t *bytes)
 {
-    uint32_t highest = SIM_MAX_NODES;
-    while (highest > 0 && sim_members__flags(members, highest) == 0) {
-        highest--;
+    /* raftsim may follow this by single instructions, so it skips whole words.
+     */
+    uint32_t highest = 0;
+    for (uint32_t word = 0; word < SIM_MAX_NODES / 64; word++) {
+        uint64_t bits = members->voters.words[word] |
+                        members->old_voters.words[word] |
+                        members->learners.words[word];
+        for (uint32_t id = 64 * word + 1; bits != 0; id++, bits >>= 1) {
+            highest = id;
+        }
     }
     if (bytes != NULL) {
         for (uint32_t id = 1; id <= highest; id++) {

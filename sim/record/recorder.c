@@ -178,6 +178,7 @@ void sim_recorder_free(struct sim_recorder *rec)
     free(rec->messages);
     free(rec->operations);
     free(rec->ready);
+    free(rec->departed);
     sim_table_clear(&rec->reads);
     sim_rec_indexes_free(rec->indexes);
     free(rec->results);
@@ -483,6 +484,10 @@ void sim_recorder_leaves(struct sim_recorder *rec, uint32_t number)
     sent->left_step = rec->step;
     sent->left = (uint32_t)rec->n_records;
     sent->outcome = REC_IN_FLIGHT;
+    if (rec->only_rule != NULL) {
+        SIM_PUSH(rec->departed, rec->n_departed, rec->departed_capacity,
+                 number);
+    }
 }
 
 /* Keeps the outcome if another copy has already arrived. */

@@ -158,6 +158,12 @@ struct sim_recorder {
     bool is_shown;
     /* The breaches that the run went on after, or NULL. The owner sets it. */
     const struct sim_survived *survived;
+    /* If the owner sets this name, only that rule's breaches are searched for.
+     */
+    const char *only_rule;
+    uint32_t
+        *departed; /* With it, the messages in the order in which they left. */
+    size_t n_departed, departed_capacity;
     uint64_t step, time_us;       /* The step count and time for new records. */
     uint32_t *latest;             /* By node: its last START, CRASH or STEP. */
     uint32_t *stored;             /* By node: its last START or DURABLE. */

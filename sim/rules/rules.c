@@ -452,9 +452,31 @@ static bool message_passes(const struct sim_recorder *rec, uint32_t number,
     return true;
 }
 
-static bool is_selected(const struct sim_rule *rule, bool safety_only)
+static bool is_selected(const struct sim_recorder *rec,
+                        const struct sim_rule *rule, bool safety_only,
+                        uint64_t step)
 {
-    return rule != NULL && (!safety_only || rule->kind == SIM_SAFETY);
+    return rule != NULL && (!safety_only || rule->kind == SIM_SAFETY) &&
+           (rec->only_rule == NULL ||
+            strcmp(rule->name, rec->only_rule) == 0) &&
+           !sim_survived_has_step(rec->survived, step);
+}
+
+bool sim_rules_find_more(const struct sim_recorder *rec,
+                         struct sim_rules_cursor *cursor)
+{
+    bool is_found = false;
+    while (!is_found && cursor->n_records < rec->n_records) {
+        uint32_t at = cursor->n_records++;
+        is_found = is_selected(rec, sim_rules_check_record(rec, at, NULL), true,
+                               sim_rec_get(rec, at)->step);
+    }
+    while (!is_found && cursor->n_departed < rec->n_departed) {
+        uint32_t i = rec->departed[cursor->n_departed++];
+        is_found = is_selected(rec, sim_rules_check_message(rec, i, NULL), true,
+                               rec->messages[i].left_step);
+    }
+    return is_found;
 }
 
 /* Adds the violation, unless its rule has one. Returns the new count. */
@@ -484,8 +506,7 @@ size_t sim_rules_find_violations(const struct sim_recorder *rec,
             safety_only && record_passes(rec, at, &filter)
                 ? NULL
                 : sim_rules_check_record(rec, at, NULL);
-        if (is_selected(rule, safety_only) &&
-            !sim_survived_has_step(rec->survived, sim_rec_get(rec, at)->step)) {
+        if (is_selected(rec, rule, safety_only, sim_rec_get(rec, at)->step)) {
             count =
                 add_violation(violations, count,
                               (struct sim_rule_violation){rule, at, REC_NONE});
@@ -496,8 +517,7 @@ size_t sim_rules_find_violations(const struct sim_recorder *rec,
             safety_only && message_passes(rec, i, &filter)
                 ? NULL
                 : sim_rules_check_message(rec, i, NULL);
-        if (is_selected(rule, safety_only) &&
-            !sim_survived_has_step(rec->survived, rec->messages[i].left_step)) {
+        if (is_selected(rec, rule, safety_only, rec->messages[i].left_step)) {
             count =
                 add_violation(violations, count,
                               (struct sim_rule_violation){rule, REC_NONE, i});

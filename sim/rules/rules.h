@@ -125,6 +125,16 @@ size_t sim_rules_find_violations(const struct sim_recorder *rec,
                                  struct sim_rule_violation *violations,
                                  size_t capacity);
 
+/* How much of a run that is under way has been checked; at first all zero. */
+struct sim_rules_cursor {
+    uint32_t n_records, n_departed;
+};
+
+/* Checks what the run has added since, and returns whether that breaks the
+ * recorder's `only_rule`. */
+bool sim_rules_find_more(const struct sim_recorder *rec,
+                         struct sim_rules_cursor *cursor);
+
 /* Returns whether `sent`, which may be NULL, is a request that names a position
  * which does not fit the log of its sender. */
 bool sim_rules_is_misstated(const struct sim_recorder *rec,

@@ -75,6 +75,12 @@ static const char *why_no_rest(const struct sim_simulation *simulation)
 
 static const char *why_no_rules(const struct sim_simulation *simulation)
 {
+    const char *only_rule = simulation->scenario->only_rule;
+    const struct sim_rule *rule =
+        only_rule != NULL ? sim_rule_named(only_rule) : NULL;
+    if (only_rule != NULL && (rule == NULL || rule->kind != SIM_SAFETY)) {
+        return "\"only_rule\" names no rule about safety";
+    }
     return simulation->cluster->traits.hides_log ? HIDES_LOG : NULL;
 }
 
@@ -141,7 +147,10 @@ static void add_rest(struct sim_text *text,
 static void add_rules(struct sim_text *text,
                       const struct sim_simulation *simulation)
 {
-    sim_text_add(text, "no rule was broken in %s",
+    const char *only_rule = simulation->scenario->only_rule;
+    sim_text_add(text, "%s was %s in %s",
+                 only_rule != NULL ? only_rule : "no rule",
+                 only_rule != NULL ? "kept" : "broken",
                  sim_count(simulation->result.steps, "step").text);
 }
 
@@ -199,8 +208,9 @@ static bool is_expected(const struct sim_simulation *simulation,
 static bool has_regular_end(const struct sim_simulation *simulation)
 {
     const struct sim_result *result = &simulation->result;
-    return !result->violated && (result->verdict == SIM_VERDICT_AS_EXPECTED ||
-                                 result->verdict == SIM_VERDICT_UNEXPECTED);
+    return !result->violated && !simulation->is_ended_by_rule &&
+           (result->verdict == SIM_VERDICT_AS_EXPECTED ||
+            result->verdict == SIM_VERDICT_UNEXPECTED);
 }
 
 static const char *why_unchecked(const struct sim_simulation *simulation,

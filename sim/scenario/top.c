@@ -316,6 +316,11 @@ static const struct sim_key top_keys[] = {
      .text = "Limits `continue_after` to the failures in which a node sends or "
              "handles one of these kinds of message. `other` also stands for "
              "a step without a message."},
+    {"only_rule", &rule, AT(only_rule), .min = 1,
+     .text =
+         "Limits `expect.keeps_rules` to the [rule](checks.md#rules) of this "
+         "name, and ends the run at its first breach. raftsim writes it to "
+         "show a newly broken rule apart from an old defect."},
     {"machine_version", &scenario__count, AT(machine_version), .min = 1,
      .max = UINT32_MAX, .default_text = "",
      .text = "For a Raft behind a kit: the version of the simulated machine "

@@ -111,6 +111,7 @@ def github(changes, installs):
         steps = [step for step in steps if not re.search("OWNER|cache", str(step))]
     last = []
     yield 'export CI=true GITHUB_ACTIONS=true RUNNER_TEMP="$(mktemp -d)"'
+    yield 'export GITHUB_EVENT_NAME="${JOB_TARGET:+pull_request}" GITHUB_REF= GITHUB_SHA='
     yield from exports(workflow["env"], changes)
     yield from github_steps(steps, last)
     yield from last

@@ -2,6 +2,7 @@
 
 #include <assert.h>
 #include <stddef.h>
+#include <string.h>
 
 #include "tools/command/cli/strvec.h"
 #include "tools/command/failure/failed_run.h"
@@ -19,7 +20,23 @@ static bool has_baseline(const struct criteria *criteria)
 
 /* --- one finding ---------------------------------------------------------- */
 
-static enum finding_standing standing_in_other(const struct finding *finding)
+bool decision_has_old_cause(const struct findings *findings,
+                            const struct finding *finding)
+{
+    bool is_old = finding->other.is_found;
+    for (size_t i = 0; i < findings->count && !is_old; i++) {
+        const struct finding *other = &findings->items[i];
+        is_old =
+            (other->other.is_found ||
+             other->example.run.examined.comparison == COMPARISON_IDENTICAL) &&
+            finding_is_same_harm(other, finding) &&
+            identity_compare(&other->identity, &finding->identity) == 0;
+    }
+    return is_old;
+}
+
+static enum finding_standing standing_in_other(const struct findings *findings,
+                                               const struct finding *finding)
 {
     switch (finding->example.run.examined.comparison) {
     case COMPARISON_IDENTICAL:
@@ -28,7 +45,8 @@ static enum finding_standing standing_in_other(const struct finding *finding)
         if (!finding->other.is_searched) {
             return STANDING_OPEN;
         }
-        return finding->other.is_found ? STANDING_OLD : STANDING_NEW;
+        return decision_has_old_cause(findings, finding) ? STANDING_OLD
+                                                         : STANDING_NEW;
     case COMPARISON_NONE:
     case COMPARISON_CAUSED:
     case COMPARISONS:
@@ -37,7 +55,8 @@ static enum finding_standing standing_in_other(const struct finding *finding)
     return STANDING_NEW;
 }
 
-static enum finding_standing standing_of(const struct finding *finding,
+static enum finding_standing standing_of(const struct findings *findings,
+                                         const struct finding *finding,
                                          const struct criteria *criteria)
 {
     if (!finding->may_be_old) {
@@ -51,7 +70,7 @@ static enum finding_standing standing_of(const struct finding *finding,
     }
     return has_baseline(criteria)
                ? baseline_standing(criteria->baseline, finding)
-               : standing_in_other(finding);
+               : standing_in_other(findings, finding);
 }
 
 static void set_standing(struct finding *finding,
@@ -65,7 +84,7 @@ static void set_standing(struct finding *finding,
     if (finding->may_be_old) {
         finding->is_allowed = finding_is_known(finding);
     }
-    finding->fails = counts && !finding->is_allowed &&
+    finding->fails = counts && !finding->is_allowed && !finding->is_witness &&
                      standing != STANDING_OPEN &&
                      standing != STANDING_UNCONFIRMED;
 }
@@ -73,7 +92,7 @@ static void set_standing(struct finding *finding,
 void decision_judge(const struct findings *findings, struct finding *finding,
                     const struct criteria *criteria)
 {
-    set_standing(finding, standing_of(finding, criteria), criteria);
+    set_standing(finding, standing_of(findings, finding, criteria), criteria);
 
     const struct strvec *old_rules = has_baseline(criteria)
                                          ? &criteria->baseline->broken_rules
@@ -133,6 +152,28 @@ static struct rates_stratum count_pairs(const struct findings *findings,
     return rates;
 }
 
+bool decision_has_risen(const struct findings *findings,
+                        const struct topic_list *topics,
+                        const struct finding *finding)
+{
+    const struct rates_stratum rates = count_pairs(findings, topics, finding);
+    return rates_chance_of_share(&rates) < MIN_CHANCE_OF_PAIRS;
+}
+
+bool decision_is_gone(const struct findings *findings,
+                      const struct other_tally *tally)
+{
+    for (size_t i = 0; i < findings->count; i++) {
+        if (findings->items[i].other.signature == tally->signature) {
+            return false;
+        }
+    }
+    const struct rates_stratum reversed = {.old_runs = findings->other.runs,
+                                           .new_hits = tally->runs,
+                                           .new_runs = findings->other.runs};
+    return rates_chance_of_share(&reversed) < MIN_CHANCE_OF_PAIRS;
+}
+
 /* A rate can only take an acceptance back. */
 static void judge_rate(const struct findings *findings,
                        const struct topic_list *topics, struct finding *finding,
@@ -147,13 +188,42 @@ static void judge_rate(const struct findings *findings,
     } else if (finding->example.run.examined.comparison ==
                COMPARISON_DIFFERENT) {
         finding->rates = count_pairs(findings, topics, finding);
-        if (rates_chance_of_share(&finding->rates) < MIN_CHANCE_OF_PAIRS) {
+        if (decision_has_risen(findings, topics, finding)) {
             set_standing(finding, STANDING_RISEN, criteria);
         }
     }
 }
 
 /* --- all findings --------------------------------------------------------- */
+
+/* If old failures count for a rule that was kept before, the finding about that
+ * rule fails with them, so that it is what the user sees. */
+static void blame_new_rules(struct findings *findings, struct finding *finding)
+{
+    for (size_t i = 0; i < findings->count; i++) {
+        const struct finding *other = &findings->items[i];
+        if (other->fails && other->standing == STANDING_NEW_RULE &&
+            finding->result == TEST_DEVIATES && !finding->is_allowed &&
+            !finding->may_be_old &&
+            strvec_has(&other->new_rules, finding->id.rule)) {
+            finding->fails = true;
+            finding->is_behind_old = true;
+        }
+    }
+}
+
+/* Sets what only the screen and the reports need to know. */
+static void prepare_reports(struct findings *findings, bool has_failed)
+{
+    for (size_t i = 0; i < findings->count; i++) {
+        struct finding *finding = &findings->items[i];
+        finding->is_skipped = has_failed && finding->standing == STANDING_OPEN;
+        finding->is_behind_old = false;
+        finding->other.n_runs =
+            findings->other.runs + findings->other.further_runs;
+        blame_new_rules(findings, finding);
+    }
+}
 
 /* In a test, a defect of the Raft takes precedence over a crash or a hang. */
 static enum exit_code code_of_failures(const struct findings *findings,
@@ -212,6 +282,8 @@ struct decision decision_make(struct findings *findings,
         waived_runs +=
             finding->is_allowed && !finding_is_known(finding) ? ended : 0;
         decision.failed_runs += finding->fails ? finding_runs(finding) : 0;
+        decision.open_runs +=
+            finding->standing == STANDING_OPEN ? finding_runs(finding) : 0;
         decision.has_open |= finding->standing == STANDING_OPEN;
         decision.has_unconfirmed |= finding->standing == STANDING_UNCONFIRMED;
         has_stopped_run |=
@@ -227,6 +299,7 @@ struct decision decision_make(struct findings *findings,
     decision.is_all_untested = made > 0 && account->untested == made;
 
     decision.exit_code = code_of_failures(findings, criteria);
+    prepare_reports(findings, decision.exit_code != EXIT_AS_EXPECTED);
     if (decision.exit_code != EXIT_AS_EXPECTED) {
         decision.result = DECISION_FAILED;
     } else if (criteria->is_incomplete || has_stopped_run ||

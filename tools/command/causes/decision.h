@@ -43,6 +43,7 @@ struct decision {
     enum decision_result result;
     enum exit_code exit_code; /* It is 0 exactly if the result is a pass. */
     uint64_t failed_runs;     /* Of the findings that fail. */
+    uint64_t open_runs;       /* Of those that may still turn out to be old. */
     uint64_t known_runs; /* Those, without attacks, that an old cause ended. */
     /* Each of these prevents a pass. */
     bool is_all_known;    /* No run with several nodes got past an old cause. */
@@ -63,6 +64,22 @@ struct decision decision_make(struct findings *findings,
  * that fails, so does the decision. */
 void decision_judge(const struct findings *findings, struct finding *finding,
                     const struct criteria *criteria);
+
+/* Returns whether the other build has shown the finding's cause, for this
+ * finding or for another one. */
+bool decision_has_old_cause(const struct findings *findings,
+                            const struct finding *finding);
+
+/* Returns whether the finding's signature is more frequent than in the other
+ * build, beyond chance. */
+bool decision_has_risen(const struct findings *findings,
+                        const struct topic_list *topics,
+                        const struct finding *finding);
+
+/* Returns whether it is the other way round, and no run of this build has that
+ * signature. */
+bool decision_is_gone(const struct findings *findings,
+                      const struct other_tally *tally);
 
 /* Returns the result's name in JSON, and the word that begins the last line. */
 struct test_label decision_label(const struct decision *decision,

@@ -55,6 +55,9 @@ enum test_result finding_shown_result(const struct finding *finding)
     if (finding_is_known(finding)) {
         return finding->standing == STANDING_OLD ? TEST_OLD : TEST_KNOWN;
     }
+    if (finding->is_skipped) {
+        return TEST_UNDECIDED;
+    }
     return finding->is_allowed ? TEST_ALLOWED : finding->result;
 }
 
@@ -256,7 +259,7 @@ static bool is_same_finding(const struct finding *a, const struct finding *b)
 {
     if (!finding_is_same_harm(a, b) ||
         strcmp(a->first_rule, b->first_rule) != 0 ||
-        a->may_be_old != b->may_be_old) {
+        a->may_be_old != b->may_be_old || a->is_witness != b->is_witness) {
         return false;
     }
     return a->may_be_old ? has_same_evidence(a, b)
@@ -297,6 +300,7 @@ static void join(struct finding *there, struct finding *finding)
     there->other.runs_only_here += finding->other.runs_only_here;
     there->other.is_searched |= finding->other.is_searched;
     there->other.is_found |= finding->other.is_found;
+    there->other.is_alike &= finding->other.is_alike;
     if (identity_fits(&there->identity, &finding->identity)) {
         there->identity = finding->identity;
     }
@@ -346,6 +350,9 @@ static int compare_findings(const void *first, const void *second)
     /* A cause that is plainly new tells more than a doubt about an old one. */
     if ((a->standing > STANDING_NEW) != (b->standing > STANDING_NEW)) {
         return a->standing > STANDING_NEW ? 1 : -1;
+    }
+    if (a->is_skipped != b->is_skipped) {
+        return compare_numbers(a->is_skipped, b->is_skipped);
     }
     if (a->result != b->result) {
         return compare_numbers(b->result, a->result);

@@ -100,11 +100,13 @@ enum finding_standing {
 
 /* The evidence on a finding whose runs are not identical in the other build. */
 struct finding_in_other {
-    uint64_t signature; /* See identity_signature(); 0 for any other finding. */
+    uint64_t signature; /* See identity_signature(); 0 without that build. */
     uint64_t runs_only_here; /* Those that the other build has finished without
                                 it. */
     bool is_searched; /* The search for its cause in that build is over. */
     bool is_found;
+    uint64_t n_runs; /* All that it has made. The decision sets this. */
+    bool is_alike;   /* That build fails alike in each of these very runs. */
 };
 
 /* All runs that failed in the same way. */
@@ -132,6 +134,7 @@ struct finding {
     struct identity
         nearest; /* An old cause that differs at most in its place. */
     struct finding_in_other other;
+    bool is_witness; /* See witness.h. It has no runs of its own. */
 
     /* The rest is its judgement, which only decision.h makes. */
     bool fails;
@@ -141,6 +144,8 @@ struct finding {
     struct rates_stratum rates; /* Of its cause and check: then, and now. */
     /* Its runs did no harm, and broke only rules that the baseline has. */
     bool is_old_deviation;
+    bool is_behind_old; /* It fails because old failures follow its breach. */
+    bool is_skipped;    /* It is open, but another finding fails anyway. */
 };
 
 /* All zero is an empty list. */

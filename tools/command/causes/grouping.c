@@ -116,7 +116,8 @@ static bool belongs_under(const struct finding *finding,
     }
     /* An old cause that fails only for a new rule would distract from that. */
     if (finding->standing == STANDING_NEW_RULE &&
-        first->standing == STANDING_NEW && first->fails &&
+        (first->standing == STANDING_NEW || first->is_behind_old) &&
+        first->fails &&
         strvec_has(&finding->new_rules, first->identity.parts[IDENTITY_RULE])) {
         return true;
     }

@@ -21,6 +21,7 @@ static const struct field finding_fields[] = {
     {"first_rule", FIELD_CHARS, FINDING_AT(first_rule), FIELD_IF_SET},
     {"broken_rules", FIELD_STRINGS, FINDING_AT(broken_rules), FIELD_IF_SET},
     {"allowed", FIELD_FLAG, FINDING_AT(is_allowed)},
+    {"witness", FIELD_FLAG, FINDING_AT(is_witness), FIELD_IF_SET},
     {"scenario", FIELD_LINE, FINDING_AT(example.scenario), FIELD_REQUIRED},
     {"place", FIELD_NUMBER, FINDING_AT(example.position), FIELD_REQUIRED},
     {"staged", FIELD_FLAG, FINDING_AT(example.is_on_new_cluster), FIELD_IF_SET},
@@ -64,6 +65,7 @@ static const struct field other_fields[] = {
     {"signature", FIELD_HASH, FINDING_AT(other.signature), FIELD_IF_SET},
     {"only_here", FIELD_NUMBER, FINDING_AT(other.runs_only_here), FIELD_IF_SET},
     {"searched", FIELD_FLAG, FINDING_AT(other.is_searched), FIELD_IF_SET},
+    {"alike", FIELD_FLAG, FINDING_AT(other.is_alike), FIELD_IF_SET},
     {"found", FIELD_FLAG, FINDING_AT(other.is_found), FIELD_IF_SET},
     {0},
 };

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "sim/base/text.h"
+#include "tools/command/causes/decision.h"
 #include "tools/command/failure/failure.h"
 
 bool known_apply(struct baseline *baseline, struct findings *findings,
@@ -70,8 +71,8 @@ static void add_why_new(struct sim_text *text, const struct finding *finding)
     } else if (!identity_is_empty(&finding->nearest)) {
         add_other_place(text, finding);
     } else if (is_compared(finding)) {
-        sim_text_put(text, "the other build has not failed in this way, "
-                           "neither in the same runs nor with further seeds");
+        sim_text_add(text, "the other build has not failed in this way in %s",
+                     sim_count(finding->other.n_runs, "run").text);
     }
 }
 
@@ -100,6 +101,12 @@ void known_add_standing(struct sim_text *text, const struct finding *finding)
     struct sim_text reason = {0};
     switch (finding->standing) {
     case STANDING_NONE:
+        if (finding->is_behind_old) {
+            sim_text_put(&reason,
+                         "this rule was kept before, and some runs that break "
+                         "it also fail in a way that is old");
+        }
+        break;
     case STANDING_KNOWN:
     case STANDING_OLD:
     case STANDING_OPEN:
@@ -210,6 +217,33 @@ static bool has_ambiguous_end(const struct findings *findings)
     return false;
 }
 
+static void add_comparison_notes(struct strvec *notes,
+                                 const struct findings *findings)
+{
+    for (size_t i = 0; i < findings->other.n_tallies; i++) {
+        const struct other_tally *tally = &findings->other.tallies[i];
+        if (tally->title != NULL && decision_is_gone(findings, tally)) {
+            strvec_add(notes,
+                       "Fixed, as far as was seen: %s. The other build fails "
+                       "so in %s, and this one in none.",
+                       tally->title, sim_count(tally->runs, "run").text);
+        }
+    }
+
+    size_t n_skipped = 0;
+    for (size_t i = 0; i < findings->count; i++) {
+        const struct finding *finding = &findings->items[i];
+        n_skipped +=
+            finding->is_skipped && findings_is_cause(findings, finding);
+    }
+    if (n_skipped > 0) {
+        strvec_add(notes,
+                   "%s may be old or new. The comparison ended when the first "
+                   "was new.",
+                   sim_count(n_skipped, "undecided cause").text);
+    }
+}
+
 struct strvec known_notes(const struct findings *findings)
 {
     struct strvec notes = {0};
@@ -218,6 +252,8 @@ struct strvec known_notes(const struct findings *findings)
                    findings->absent_causes.items[i]);
     }
 
+    add_comparison_notes(&notes, findings);
+
     struct strvec new_rules = {0};
     struct strvec survived = {0};
     struct strvec renamed = {0};
@@ -225,7 +261,8 @@ struct strvec known_notes(const struct findings *findings)
     struct strvec missed = {0};
     for (size_t i = 0; i < findings->count; i++) {
         const struct finding *finding = &findings->items[i];
-        for (size_t k = 0; !finding->may_be_old && k < finding->new_rules.count;
+        for (size_t k = 0; !finding->may_be_old && !finding->is_behind_old &&
+                           k < finding->new_rules.count;
              k++) {
             add_once(&new_rules, finding->new_rules.items[k]);
         }
@@ -234,6 +271,7 @@ struct strvec known_notes(const struct findings *findings)
         }
         if (finding_is_known(finding) && finding->result == TEST_UNSAFE &&
             identity_is_ambiguous(&finding->identity) &&
+            !finding->other.is_alike &&
             finding->example.run.examined.comparison != COMPARISON_IDENTICAL) {
             add_once(&untraced, finding->id.what);
         }

@@ -15,4 +15,5 @@ command_sources += files(
   'reference.c',
   'report.c',
   'tracer.c',
+  'witness.c',
 )

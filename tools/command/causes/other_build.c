@@ -12,6 +12,8 @@
 static const struct field fields[] = {
     {"node", FIELD_LINE, AT(node), FIELD_REQUIRED},
     {"runs", FIELD_NUMBER, AT(runs), FIELD_REQUIRED, .merge = FIELD_SUM},
+    {"further_runs", FIELD_NUMBER, AT(further_runs), FIELD_IF_SET,
+     .merge = FIELD_SUM},
     {"broken_rules", FIELD_STRINGS, AT(broken_rules), .merge = FIELD_GUESSES},
     {0},
 };
@@ -20,21 +22,30 @@ static const struct field tally_fields[] = {
     {"signature", FIELD_HASH, FIELD_AT(struct other_tally, signature),
      FIELD_REQUIRED},
     {"runs", FIELD_NUMBER, FIELD_AT(struct other_tally, runs), FIELD_REQUIRED},
+    {"headline", FIELD_LINE, FIELD_AT(struct other_tally, title), FIELD_IF_SET},
     {0},
 };
 
 void other_build_count(struct other_build *other, uint64_t signature,
-                       uint64_t runs)
+                       uint64_t runs, const char *title)
 {
     size_t at;
     SIM_BISECT(at, 0, other->n_tallies,
                other->tallies[at].signature < signature);
     if (at == other->n_tallies || other->tallies[at].signature != signature) {
-        const struct other_tally tally = {signature, 0};
+        const struct other_tally tally = {signature, 0, NULL};
         SIM_INSERT(other->tallies, other->n_tallies, other->capacity, at,
                    tally);
     }
-    other->tallies[at].runs += runs;
+
+    /* The first title in the alphabet does not depend on the order of runs. */
+    struct other_tally *tally = &other->tallies[at];
+    tally->runs += runs;
+    if (title != NULL &&
+        (tally->title == NULL || strcmp(title, tally->title) < 0)) {
+        free(tally->title);
+        tally->title = sim_strdup(title);
+    }
 }
 
 uint64_t other_build_runs_only_there(const struct other_build *other,
@@ -65,7 +76,7 @@ void other_build_merge(struct other_build *other,
     field_rows_merge(fields, other, more);
     for (size_t i = 0; i < more->n_tallies; i++) {
         other_build_count(other, more->tallies[i].signature,
-                          more->tallies[i].runs);
+                          more->tallies[i].runs, more->tallies[i].title);
     }
 }
 
@@ -90,10 +101,12 @@ bool other_build_read(struct other_build *other, const cJSON *report)
     const cJSON *object = json_member(report, "against");
     JSON_FOR_EACH (item, json_member(object, "only_there")) {
         struct other_tally tally = {0};
-        if (!field_rows_read(item, tally_fields, &tally)) {
+        bool good = field_rows_read(item, tally_fields, &tally);
+        other_build_count(other, tally.signature, tally.runs, tally.title);
+        free(tally.title);
+        if (!good) {
             return false;
         }
-        other_build_count(other, tally.signature, tally.runs);
     }
     return object == NULL || field_rows_read(object, fields, other);
 }
@@ -101,6 +114,9 @@ bool other_build_read(struct other_build *other, const cJSON *report)
 void other_build_clear(struct other_build *other)
 {
     free(other->node);
+    for (size_t i = 0; i < other->n_tallies; i++) {
+        free(other->tallies[i].title);
+    }
     free(other->tallies);
     strvec_free(&other->broken_rules);
 }

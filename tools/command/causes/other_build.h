@@ -15,19 +15,22 @@
  */
 struct other_tally {
     uint64_t signature, runs;
+    char *title; /* Owned; NULL for a breach without harm. */
 };
 
 /* All zero means that there is no other build. */
 struct other_build {
-    char *node;    /* The value of --against. */
-    uint64_t runs; /* How many of the runs it has made for `tallies`. */
+    char *node;            /* The value of --against. */
+    uint64_t runs;         /* How many of the runs it has made for `tallies`. */
+    uint64_t further_runs; /* Those that it has made besides. */
     struct other_tally *tallies; /* Ordered by signature. */
     size_t n_tallies, capacity;
     struct strvec broken_rules; /* Sorted. */
 };
 
+/* Adds runs to a tally. `title` may be NULL, and is copied. */
 void other_build_count(struct other_build *other, uint64_t signature,
-                       uint64_t runs);
+                       uint64_t runs, const char *title);
 
 uint64_t other_build_runs_only_there(const struct other_build *other,
                                      uint64_t signature);

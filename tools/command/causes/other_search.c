@@ -1,31 +1,36 @@
 /* Looks for the causes of findings in the other build, if their own runs go
  * differently there. That build first makes all the same runs, which also gives
- * its rates. It then gets further seeds of the scenario of each finding that it
- * has not shown yet. All limits count runs. */
-#include <stdio.h>
+ * its rates. For a cause that it has not shown yet, it then gets further seeds
+ * of the finding's scenario, and at last a wider search.
+ *
+ * The wider search is the same in each shard, and has the runs of all of them.
+ * So the shards together know all that a single search would. All limits count
+ * runs. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/bisect.h"
 #include "sim/base/memory.h"
+#include "tools/command/causes/decision.h"
 #include "tools/command/causes/other_build.h"
 #include "tools/command/causes/reference.h"
+#include "tools/command/cli/progress_bar.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failed_run.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/failure/identity.h"
 #include "tools/command/jobs/driver.h"
+#include "tools/command/jobs/progress.h"
 #include "tools/command/program/program.h"
 
-/* The further seeds for one finding. A run of a program takes much longer. */
-#define SEEDS 500u
-#define SEEDS_OF_PROGRAM 100u
+/* The further seeds for one finding, and the fewest runs of the wider search. A
+ * run of a program takes much longer. */
+#define FURTHER_RUNS 500u
+#define FURTHER_RUNS_OF_PROGRAM 100u
 
-/* Once a failure is known to be new, the verdict no longer depends on the
- * others. They then get only this part of the seeds. */
-#define DIVISOR_AFTER_NEW 10u
+#define BATCH_SIZE 10u /* Seeds for one worker with an adapter. */
 
-#define BATCH_SIZE 5u /* Seeds for one worker with an adapter. */
+enum part { SAME_RUNS, OWN_SCENARIO, WIDER_SEARCH };
 
 struct search;
 
@@ -37,12 +42,18 @@ struct search_examiner {
 struct search {
     struct plan plan;
     struct search_examiner examiner;
-    const struct reference *reference;
+    struct reference *reference;
     const struct tracer *tracer;
     struct findings *findings;
     const struct topic_list *topics;
-    const struct finding
-        *goal; /* Whose scenario runs; NULL for the same runs. */
+    bool has_searched_widely;
+    struct progress progress;
+    struct progress_bar clock; /* It is never drawn. */
+
+    /* These describe the plan that is under way. */
+    enum part part;
+    const struct finding *goal; /* It ends once this is explained; or NULL. */
+    size_t *logged; /* For SAME_RUNS, each item's index in the log. */
 };
 
 /* --- what counts as the same cause ---------------------------------------- */
@@ -65,12 +76,15 @@ static bool needs_only_breach(const struct search *search,
 }
 
 /* Returns whether the other build's failure is worth tracing for the finding.
- */
+ * One finding's scenario does not count for another, because shards may have
+ * the two apart. */
 static bool may_show(const struct search *search,
                      const struct failed_run *failure,
                      const struct finding *finding)
 {
-    if (!needs_search(finding) || finding->other.is_found) {
+    if (!needs_search(finding) ||
+        (search->part == OWN_SCENARIO && finding != search->goal) ||
+        decision_has_old_cause(search->findings, finding)) {
         return false;
     }
     if (identity_signature(failure) == finding->other.signature) {
@@ -140,11 +154,25 @@ static bool has_rules_of(const struct other_build *other,
 static bool is_explained(const struct search *search,
                          const struct finding *finding)
 {
-    return finding->other.is_found &&
+    return decision_has_old_cause(search->findings, finding) &&
            has_rules_of(&search->findings->other, finding);
 }
 
 /* --- the other build's runs ----------------------------------------------- */
+
+static void note_breaches(struct other_build *other,
+                          const struct failed_run *failure, bool counts_misses)
+{
+    struct strvec rules = failed_run_breaches(failure);
+    for (size_t i = 0; i < rules.count; i++) {
+        if ((counts_misses || !failure_is_own_miss(rules.items[i])) &&
+            !strvec_has(&other->broken_rules, rules.items[i])) {
+            strvec_add(&other->broken_rules, "%s", rules.items[i]);
+            strvec_sort(&other->broken_rules);
+        }
+    }
+    strvec_free(&rules);
+}
 
 /* Returns whether this build's run got to its end without such a failure. */
 static bool is_only_there(const struct logged_runs *runs, uint64_t seed,
@@ -161,35 +189,40 @@ static bool is_only_there(const struct logged_runs *runs, uint64_t seed,
     return true;
 }
 
-static void take_failure(struct search *search, size_t item,
-                         const struct failed_run *failure)
+void reference__take_same_run(const struct logged_runs *runs,
+                              const struct outcome *outcome,
+                              struct other_build *other)
 {
-    struct other_build *other = &search->findings->other;
-    /* Some further seed is bound to miss a deadline. That does not excuse a
-     * miss which came before the goal's violation. */
-    bool counts_misses =
-        search->goal == NULL || search->goal->id.type == FAILURE_EXPECTATION;
-    struct strvec rules = failed_run_breaches(failure);
-    for (size_t i = 0; i < rules.count; i++) {
-        if ((counts_misses || !failure_is_own_miss(rules.items[i])) &&
-            !strvec_has(&other->broken_rules, rules.items[i])) {
-            strvec_add(&other->broken_rules, "%s", rules.items[i]);
-            strvec_sort(&other->broken_rules);
+    const struct failed_run *failure;
+    other->runs++;
+    for (size_t i = 0; (failure = outcome_failure_at(outcome, i)) != NULL;
+         i++) {
+        note_breaches(other, failure, true);
+        uint64_t signature = identity_signature(failure);
+        if (is_only_there(runs, outcome->seed, signature)) {
+            struct finding finding = finding_of_run(failure, "", 0, 1);
+            other_build_count(other, signature, 1,
+                              finding.result != TEST_DEVIATES
+                                  ? finding_title(&finding)
+                                  : NULL);
+            finding_free(&finding);
         }
     }
-    strvec_free(&rules);
+}
 
+static void take_failure(struct search *search,
+                         const struct failed_run *failure)
+{
+    /* Some further seed is bound to miss a deadline. That does not excuse a
+     * miss which came before the goal's violation. */
+    note_breaches(&search->findings->other, failure,
+                  search->goal == NULL ||
+                      search->goal->id.type == FAILURE_EXPECTATION);
     for (size_t i = 0; i < search->findings->count; i++) {
         struct finding *finding = &search->findings->items[i];
         if (failure->examined.is_done && may_show(search, failure, finding)) {
             match(failure, finding);
         }
-    }
-
-    uint64_t signature = identity_signature(failure);
-    if (search->goal == NULL && is_only_there(&search->reference->log[item],
-                                              failure->seed, signature)) {
-        other_build_count(other, signature, 1);
     }
 }
 
@@ -197,6 +230,7 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
                        struct driver *driver)
 {
     struct search *search = (struct search *)self;
+    struct other_build *other = &search->findings->other;
     for (size_t i = 0; i < batch->n_outcomes; i++) {
         const struct outcome *outcome = &batch->outcomes[i];
         const struct failed_run *failure;
@@ -205,13 +239,19 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
         }
         for (size_t k = 0; (failure = outcome_failure_at(outcome, k)) != NULL;
              k++) {
-            take_failure(search, batch->item, failure);
+            take_failure(search, failure);
         }
+        if (search->part == SAME_RUNS) {
+            reference__take_same_run(
+                &search->reference->log[search->logged[batch->item]], outcome,
+                other);
+        } else {
+            other->further_runs++;
+        }
+        search->progress.n_done++;
+        search->progress.n_failed += outcome_ends_early(outcome);
     }
-
-    if (search->goal == NULL) {
-        search->findings->other.runs += batch->n_outcomes;
-    } else if (is_explained(search, search->goal)) {
+    if (search->goal != NULL && is_explained(search, search->goal)) {
         driver_stop(driver);
     }
 }
@@ -219,15 +259,22 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
 static void show_progress(struct plan *self, struct driver *driver)
 {
     (void)driver;
-    const struct tracer *tracer = ((struct search *)self)->tracer;
+    struct search *search = (struct search *)self;
+    const struct tracer *tracer = search->tracer;
+    if (!tracer->request->quiet) {
+        progress_show_line(&search->progress, &search->clock);
+    }
     if (tracer->on_tick != NULL) {
-        tracer->on_tick(tracer, "running the other build");
+        tracer->on_tick(
+            tracer, sim_phrase("the other build: %s",
+                               sim_count(search->progress.n_done, "run").text)
+                        .text);
     }
 }
 
 /* Runs the items on the other build. Returns false if that was cut short. */
 static bool run_items(struct search *search, struct plan_item *items,
-                      size_t count, const struct finding *goal)
+                      size_t count)
 {
     for (size_t i = 0; i < count; i++) {
         struct plan_item *item = &items[i];
@@ -235,26 +282,37 @@ static bool run_items(struct search *search, struct plan_item *items,
         item->examiner = &search->examiner.base;
         item->request.node = search->reference->examiner.against;
         item->request.lines = false;
-        item->batch_size = program_is_type(item->type) ? 1 : BATCH_SIZE;
+        if (search->part != WIDER_SEARCH) {
+            item->batch_size = program_is_type(item->type) ? 1 : BATCH_SIZE;
+        }
     }
-    search->goal = goal;
     search->plan.items = items;
     search->plan.n_items = count;
-    enum driver_end end = plan_run(&search->plan);
+    search->plan.is_item_by_item = search->part != WIDER_SEARCH;
+    enum driver_end end = count > 0 ? plan_run(&search->plan) : DRIVER_DONE;
     return end == DRIVER_DONE || end == DRIVER_STOPPED;
 }
 
+/* Makes those of this build's runs that the other has not made yet. */
 static bool run_same_runs(struct search *search)
 {
-    const struct reference *reference = search->reference;
+    struct reference *reference = search->reference;
     struct plan_item *items =
         sim_calloc(reference->n_logged + 1, sizeof *items);
+    size_t count = 0;
+    search->logged = sim_calloc(reference->n_logged + 1, sizeof(size_t));
     for (size_t i = 0; i < reference->n_logged; i++) {
-        items[i] = reference->log[i].item;
+        if (!reference->log[i].is_repeated) {
+            reference->log[i].is_repeated = true;
+            search->logged[count] = i;
+            items[count++] = reference->log[i].item;
+        }
     }
-    search->findings->other.runs = 0;
-    search->findings->other.n_tallies = 0;
-    bool good = run_items(search, items, reference->n_logged, NULL);
+
+    search->part = SAME_RUNS;
+    search->goal = NULL;
+    bool good = run_items(search, items, count);
+    free(search->logged);
     free(items);
     return good;
 }
@@ -272,38 +330,80 @@ static bool run_scenario_of(struct search *search,
     struct plan_item item = tracer_item_of_text(search->tracer, text, seeds);
     item.request.double_check = finding->id.type == FAILURE_NOT_REPEATABLE;
     free(text);
-    return item.path != NULL && run_items(search, &item, 1, finding);
+
+    search->part = OWN_SCENARIO;
+    search->goal = finding;
+    return item.path != NULL && run_items(search, &item, 1);
+}
+
+static bool run_wider_search(struct search *search, const struct finding *goal,
+                             uint64_t least_runs)
+{
+    struct plan_items wider =
+        search->tracer->wider_search(search->tracer, least_runs);
+    search->part = WIDER_SEARCH;
+    search->goal = goal;
+    bool good = run_items(search, wider.items, wider.count);
+    search->has_searched_widely = !is_explained(search, goal);
+    for (size_t i = 0; i < wider.count; i++) {
+        free((char *)wider.items[i].path);
+    }
+    free(wider.items);
+    return good;
 }
 
 /* --- all findings --------------------------------------------------------- */
 
-static bool run_further_seeds(struct search *search)
+static bool search_for(struct search *search, struct finding *finding)
 {
-    struct findings *findings = search->findings;
-    uint64_t n_seeds =
-        program_is_type(search->tracer->type) ? SEEDS_OF_PROGRAM : SEEDS;
-    bool has_new = false;
-    for (size_t i = 0; i < findings->count; i++) {
-        has_new |= findings->items[i].may_be_old &&
-                   findings->items[i].example.run.examined.comparison ==
-                       COMPARISON_CAUSED;
+    uint64_t n_runs = program_is_type(search->tracer->type)
+                          ? FURTHER_RUNS_OF_PROGRAM
+                          : FURTHER_RUNS;
+    /* Such a cause would fail even if the other build had it somewhere. */
+    bool needs_runs =
+        !is_explained(search, finding) &&
+        !decision_has_risen(search->findings, search->topics, finding);
+    bool good = !needs_runs ||
+                run_scenario_of(search, finding, (struct seeds){1, n_runs});
+    if (good && needs_runs && !is_explained(search, finding) &&
+        !search->has_searched_widely) {
+        good = run_wider_search(search, finding, n_runs);
     }
+    finding->other.is_searched = good;
+    return good;
+}
 
-    for (size_t i = 0; i < findings->count; i++) {
-        struct finding *finding = &findings->items[i];
-        const struct seeds seeds = {1, has_new ? n_seeds / DIVISOR_AFTER_NEW
-                                               : n_seeds};
-        if (!needs_search(finding)) {
-            continue;
+/* Returns the open finding with the most runs, which is the likeliest to be the
+ * commit's own; or NULL. */
+static struct finding *next_open(const struct search *search)
+{
+    struct finding *next = NULL;
+    for (size_t i = 0; i < search->findings->count; i++) {
+        struct finding *finding = &search->findings->items[i];
+        if (needs_search(finding) && !finding->other.is_searched &&
+            (next == NULL || finding_runs(finding) > finding_runs(next))) {
+            next = finding;
         }
-        if (!is_explained(search, finding) &&
-            !run_scenario_of(search, finding, seeds)) {
+    }
+    return next;
+}
+
+/* Searches until a finding is new. The others then cannot change the verdict,
+ * unless another shard shows that one to be old. */
+static bool search_open_findings(struct search *search)
+{
+    for (struct finding *finding; (finding = next_open(search)) != NULL;) {
+        if (!search_for(search, finding)) {
             return false;
         }
-        finding->other.is_searched = true;
-        /* Another shard may still show the cause. */
-        has_new |=
-            !is_explained(search, finding) && !search->reference->is_shard;
+        if (!is_explained(search, finding) && !search->reference->is_shard) {
+            break;
+        }
+    }
+    for (size_t i = 0; i < search->findings->count; i++) {
+        struct finding *finding = &search->findings->items[i];
+        finding->other.is_searched |=
+            needs_search(finding) && is_explained(search, finding);
     }
     return true;
 }
@@ -317,35 +417,45 @@ static bool run_deviations(struct search *search)
     for (size_t i = 0; i < findings->count && good; i++) {
         const struct finding *finding = &findings->items[i];
         uint64_t seed = finding->example.run.seed;
-        if (!finding->may_be_old && !has_rules_of(&findings->other, finding)) {
+        if (!finding->may_be_old && !finding->is_witness &&
+            !has_rules_of(&findings->other, finding)) {
             good = run_scenario_of(search, finding, (struct seeds){seed, seed});
             good = good && (has_rules_of(&findings->other, finding) ||
-                            findings->other.runs > 0 || run_same_runs(search));
+                            run_same_runs(search));
         }
     }
     return good;
 }
 
-bool reference__search_other(const struct reference *reference,
+bool reference__search_other(struct reference *reference,
                              const struct tracer *tracer,
                              struct findings *findings,
                              const struct topic_list *topics)
 {
-    struct search search = {tracer_plan(tracer),
-                            {{.wants = wants_trace}, &search},
-                            reference,
-                            tracer,
-                            findings,
-                            topics,
-                            .goal = NULL};
+    struct search search = {
+        tracer_plan(tracer),
+        {{.wants = wants_trace}, &search},
+        reference,
+        tracer,
+        findings,
+        topics,
+        .progress = {.subject = "the other build", .has_lines = true}};
     search.plan.take = take_batch;
     search.plan.on_tick = show_progress;
+    progress_bar_start(&search.clock);
 
     bool runs_differ = false;
+    bool is_settled = false;
     for (size_t i = 0; i < findings->count; i++) {
-        runs_differ |= needs_search(&findings->items[i]);
+        const struct finding *finding = &findings->items[i];
+        runs_differ |= needs_search(finding);
+        is_settled |=
+            finding->may_be_old &&
+            finding->example.run.examined.comparison == COMPARISON_CAUSED;
     }
-    return (!runs_differ ||
-            (run_same_runs(&search) && run_further_seeds(&search))) &&
-           run_deviations(&search);
+    if (runs_differ && !is_settled &&
+        !(run_same_runs(&search) && search_open_findings(&search))) {
+        return false;
+    }
+    return run_deviations(&search);
 }

@@ -4,9 +4,11 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "tools/command/causes/decision.h"
 #include "tools/command/causes/file_probe.h"
 #include "tools/command/causes/format_1.h"
 #include "tools/command/causes/other_files.h"
+#include "tools/command/causes/witness.h"
 #include "tools/command/cli/option_types.h"
 #include "tools/command/cli/scratch.h"
 #include "tools/command/cli/terminal.h"
@@ -176,7 +178,8 @@ void reference_prepare(const struct reference *reference,
 }
 
 static struct logged_runs *log_seed(struct reference *reference,
-                                    const struct plan_item *item, uint64_t seed)
+                                    const struct plan_item *item, uint64_t seed,
+                                    bool is_repeated)
 {
     for (size_t i = reference->n_logged; i-- > 0;) {
         struct plan_item *earlier = &reference->log[i].item;
@@ -184,14 +187,15 @@ static struct logged_runs *log_seed(struct reference *reference,
             earlier->request.double_check != item->request.double_check) {
             continue;
         }
-        if (seed > 0 && earlier->request.seeds.range.last == seed - 1) {
+        if (seed > 0 && earlier->request.seeds.range.last == seed - 1 &&
+            reference->log[i].is_repeated == is_repeated) {
             earlier->request.seeds.range.last = seed;
             return &reference->log[i];
         }
         break;
     }
 
-    struct logged_runs runs = {.item = *item};
+    struct logged_runs runs = {.item = *item, .is_repeated = is_repeated};
     runs.item.path = sim_strdup(item->path);
     runs.item.request.seeds.range = (struct seeds){seed, seed};
     SIM_PUSH(reference->log, reference->n_logged, reference->log_capacity,
@@ -210,12 +214,16 @@ void reference_note_run(struct reference *reference, struct findings *findings,
         return;
     }
 
-    struct logged_runs *runs = log_seed(reference, item, outcome->seed);
+    struct logged_runs *runs =
+        log_seed(reference, item, outcome->seed, outcome->other != NULL);
     const struct failed_run *run;
     for (size_t i = 0; (run = outcome_failure_at(outcome, i)) != NULL; i++) {
         const struct logged_failure failure = {
             outcome->seed, identity_signature(run), failed_run_ends_early(run)};
         SIM_PUSH(runs->failures, runs->n_failures, runs->capacity, failure);
+    }
+    if (outcome->other != NULL) {
+        reference__take_same_run(runs, outcome->other, &findings->other);
     }
 }
 
@@ -233,9 +241,10 @@ void reference_describe(const struct reference *reference,
         finding->former_identity =
             baseline_former_identity(&reference->baseline, finding);
     }
-    if (finding->may_be_old &&
-        run->examined.comparison > COMPARISON_IDENTICAL) {
+    if (finding->may_be_old && run->examined.comparison != COMPARISON_NONE) {
         finding->other.signature = identity_signature(run);
+        finding->other.is_alike = run->examined.is_alike;
+        finding->other.is_found = run->examined.is_alike;
         /* An attack is made for one build, and so is no fair test of another.
          */
         finding->other.runs_only_here =
@@ -297,9 +306,10 @@ static void withdraw_comparisons(struct findings *findings)
     }
 }
 
-bool reference_finish(struct reference *reference, const struct tracer *tracer,
-                      struct findings *findings,
-                      const struct topic_list *topics)
+static bool gather_evidence(struct reference *reference,
+                            const struct tracer *tracer,
+                            struct findings *findings,
+                            const struct topic_list *topics)
 {
     if (reference->examiner.against != NULL) {
         /* Without a finding, the other build has excused nothing. */
@@ -317,6 +327,24 @@ bool reference_finish(struct reference *reference, const struct tracer *tracer,
         good = store_run(tracer, &findings->items[i]);
     }
     return good;
+}
+
+bool reference_finish(struct reference *reference, const struct tracer *tracer,
+                      struct findings *findings,
+                      const struct topic_list *topics)
+{
+    if (!gather_evidence(reference, tracer, findings, topics)) {
+        return false;
+    }
+    const struct criteria criteria = {.baseline = &reference->baseline,
+                                      .rules_fail = reference->rules_fail,
+                                      .accepts_all =
+                                          reference->baseline.updates};
+    for (size_t i = 0; i < findings->count; i++) {
+        decision_judge(findings, &findings->items[i], &criteria);
+    }
+    witness_add_missing(tracer, findings);
+    return true;
 }
 
 void reference_clear(struct reference *reference)

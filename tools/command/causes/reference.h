@@ -27,6 +27,7 @@ struct logged_runs {
     struct plan_item item;           /* It owns its path. */
     struct logged_failure *failures; /* Ordered by seed. */
     size_t n_failures, capacity;
+    bool is_repeated; /* The other build has made them. */
 };
 
 /* All zero means that there is none. */
@@ -72,16 +73,20 @@ void reference_describe(const struct reference *reference,
                         struct finding *finding, bool is_attack);
 
 /* Call it after the search. It looks for the findings in the other build, or
- * gives them what an entry of a baseline needs. It may be called again after
- * more runs. Returns false after printing an error. */
+ * gives them what an entry of a baseline needs. It then adds witnesses. It may
+ * be called again after more runs. Returns false after printing an error. */
 bool reference_finish(struct reference *reference, const struct tracer *tracer,
                       struct findings *findings,
                       const struct topic_list *topics);
 
 void reference_clear(struct reference *reference);
 
-/* The part of reference_finish() for another build (other_search.c). */
-bool reference__search_other(const struct reference *reference,
+/* These are the parts for another build (other_search.c). The first takes its
+ * outcome of one of these `runs`. */
+void reference__take_same_run(const struct logged_runs *runs,
+                              const struct outcome *outcome,
+                              struct other_build *other);
+bool reference__search_other(struct reference *reference,
                              const struct tracer *tracer,
                              struct findings *findings,
                              const struct topic_list *topics);

@@ -152,22 +152,27 @@ char *tracer_scenario_of(const struct tracer *tracer,
     return expanded;
 }
 
+struct plan_item tracer_item_of_file(const struct tracer *tracer,
+                                     const char *path)
+{
+    const struct run_request *usual = tracer->request;
+    const struct run_request request = {.node = usual->node,
+                                        .type = tracer->type,
+                                        .max_steps = usual->max_steps,
+                                        .max_time_us = usual->max_time_us,
+                                        .max_alike = usual->max_alike,
+                                        .identify = true,
+                                        .brief = true};
+    return (struct plan_item){request, tracer->type, path, .is_scratch = true};
+}
+
 struct plan_item tracer_item_of_text(const struct tracer *tracer,
                                      const char *text, struct seeds seeds)
 {
-    const struct run_request *usual = tracer->request;
-    const struct run_request request = {
-        .node = usual->node,
-        .type = tracer->type,
-        .max_steps = usual->max_steps,
-        .max_time_us = usual->max_time_us,
-        .max_alike = usual->max_alike,
-        .seeds = {.given = true, .range = seeds},
-        .identify = true,
-        .brief = true};
-    return (struct plan_item){request, tracer->type,
-                              scratch_write(tracer->scratch, "run", text),
-                              .is_scratch = true};
+    struct plan_item item = tracer_item_of_file(
+        tracer, scratch_write(tracer->scratch, "run", text));
+    item.request.seeds = (struct option_seeds){.given = true, .range = seeds};
+    return item;
 }
 
 /* --- guilty functions ----------------------------------------------------- */
@@ -305,7 +310,7 @@ bool tracer_save_failing(const struct tracer *tracer, struct findings *findings,
     for (size_t i = 0; i < findings->count; i++) {
         struct finding *finding = &findings->items[i];
         if (!finding->is_allowed && !finding->is_old_deviation &&
-            finding->example.run.saved_path == NULL) {
+            !finding->is_skipped && finding->example.run.saved_path == NULL) {
             failing[count++] = finding;
         }
     }

@@ -28,6 +28,10 @@ struct tracer {
      * without a recording and a line. The first of a list is always repeated.
      */
     uint64_t max_steps;
+    /* Returns the runs of all shards, and more if the command has them: at
+     * least `least_runs`. The list and its paths are to be freed. */
+    struct plan_items (*wider_search)(const struct tracer *self,
+                                      uint64_t least_runs);
 };
 
 /* Returns a quiet plan with the tracer's workers and limits, but without items
@@ -40,6 +44,10 @@ char *tracer_scenario_of(const struct tracer *tracer,
                          const struct finding_example *example,
                          struct sim_continuation continuation);
 
+/* Returns the item that runs a file with such a text, without seeds. */
+struct plan_item tracer_item_of_file(const struct tracer *tracer,
+                                     const char *path);
+
 /* Returns the item that runs such a text. Its path is borrowed, and is NULL
  * after an error was printed. */
 struct plan_item tracer_item_of_text(const struct tracer *tracer,
@@ -50,7 +58,7 @@ struct plan_item tracer_item_of_text(const struct tracer *tracer,
 bool tracer_save(const struct tracer *tracer, struct finding *const *findings,
                  size_t count, const char *folder);
 
-/* Does that for each finding that is neither accepted nor saved, and groups the
+/* Does that for each finding that needs it and is not saved yet, and groups the
  * findings anew. */
 bool tracer_save_failing(const struct tracer *tracer, struct findings *findings,
                          const char *folder);

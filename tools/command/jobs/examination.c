@@ -27,7 +27,6 @@ struct examination {
     struct outcome *outcome;
     void (*on_end)(struct job *origin);
 
-    struct outcome other; /* The same run on the other build. */
     size_t n_begun; /* How many of the run's failures have had their turn. */
     struct failed_run *failure;     /* The last of those. */
     char own_prefix[RUN_HASH_SIZE]; /* The hash before its guilty step. */
@@ -41,7 +40,6 @@ static void finish(struct examination *self)
 {
     self->on_end(self->origin);
     outcome_clear(&self->answer);
-    outcome_clear(&self->other);
     free(self);
 }
 
@@ -203,15 +201,15 @@ static void compare_prefixes(struct examination *self)
         (diagnosis.led_there || strcmp(failure->id.rule, breach->rule) == 0);
     uint64_t step = failing_step(failure, &diagnosis);
     failure->examined.is_breach_shared =
-        is_blamed && has_breach(&self->other, breach);
+        is_blamed && has_breach(self->outcome->other, breach);
     if (is_blamed && !failure->examined.is_breach_shared &&
-        (self->other.failure == NULL ||
-         self->other.failure->n_rule_violations > 0)) {
+        (self->outcome->other->failure == NULL ||
+         self->outcome->other->failure->n_rule_violations > 0)) {
         step = diagnosis.step;
     }
     diagnosis_clear(&diagnosis);
 
-    if (step <= 1 || goes_wrong_in(&self->other, step)) {
+    if (step <= 1 || goes_wrong_in(self->outcome->other, step)) {
         end_failure(self);
         return;
     }
@@ -243,14 +241,17 @@ static void take_trace(struct examination *self)
 
 static void trace(struct examination *self)
 {
-    const struct failed_run *failure = self->failure;
+    struct failed_run *failure = self->failure;
     struct run_request request = run_to_failure(self);
     bool lacks_guilty_step = failure->id.rule[0] != '\0';
     request.diagnose =
         (lacks_guilty_step || examination_has_source(&request)) &&
         identity_needs_trace(failure, program_is_type(request.type)) &&
         (request.rules || failure->steps <= RUNNER_MAX_RECORDED_STEPS);
-    if (request.diagnose) {
+    /* A breach without harm has too coarse a signature, and a crash has its
+     * place already. */
+    failure->examined.is_alike &= request.diagnose && !lacks_guilty_step;
+    if (request.diagnose && !failure->examined.is_alike) {
         request_run(self, request, take_trace);
     } else {
         compare_prefixes(self);
@@ -273,6 +274,7 @@ static struct examined compare(const struct failed_run *failure,
         }
         if (identity_signature(run) == identity_signature(failure)) {
             result.is_only_here = false;
+            result.is_alike = true;
         }
     }
     return result;
@@ -292,9 +294,10 @@ bool examination_check_load(struct driver *driver,
 
 static void take_other_run(struct examination *self)
 {
-    self->other = self->answer;
+    self->outcome->other = sim_calloc(1, sizeof *self->outcome->other);
+    *self->outcome->other = self->answer;
     self->answer = (struct outcome){.failure = NULL};
-    if (!examination_check_load(self->driver, &self->other)) {
+    if (!examination_check_load(self->driver, self->outcome->other)) {
         self->n_begun =
             self->outcome->n_survived + 1; /* None can be compared. */
     }
@@ -313,7 +316,8 @@ static void proceed(struct examination *self)
             continue;
         }
         if (examiner->against != NULL) {
-            self->failure->examined = compare(self->failure, &self->other);
+            self->failure->examined =
+                compare(self->failure, self->outcome->other);
         }
         /* The driver drops `identify` if that has taken too long. */
         if (!self->failure->examined.is_done &&

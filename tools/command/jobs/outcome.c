@@ -55,8 +55,14 @@ struct failed_run outcome_summary(const struct outcome *outcome)
     return run;
 }
 
+/* NOLINTNEXTLINE(misc-no-recursion): the other build's outcome has no other. */
 void outcome_clear(struct outcome *outcome)
 {
+    if (outcome->other != NULL) {
+        outcome_clear(outcome->other);
+    }
+    free(outcome->other);
+    outcome->other = NULL;
     if (outcome->failure != NULL) {
         failed_run_free(outcome->failure);
     }

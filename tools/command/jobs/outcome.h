@@ -37,6 +37,8 @@ struct outcome {
     /* The earlier failures that the run went on after, in order. Owned. */
     struct failed_run *survived;
     size_t n_survived, survived_capacity;
+    /* The same run on the other build, if an examination has made it. Owned. */
+    struct outcome *other;
     uint64_t nodes;           /* Size of the cluster; 0 after a death. */
     uint64_t steps;           /* Simulated events. */
     char hash[RUN_HASH_SIZE]; /* Hash of all steps; "" after a death. */

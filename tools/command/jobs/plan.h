@@ -31,6 +31,11 @@ struct plan_item {
     const struct examiner *examiner;
 };
 
+struct plan_items {
+    struct plan_item *items;
+    size_t count, capacity;
+};
+
 /* Some seeds of an item. */
 struct plan_batch {
     size_t item;                  /* index in the plan's `items` */

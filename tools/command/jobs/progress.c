@@ -17,6 +17,14 @@ static uint64_t gone_us(const struct progress_bar *bar)
     return wall_clock_us() - bar->started_us;
 }
 
+static struct sim_phrase describe_failures(const struct progress *progress)
+{
+    return progress->n_open > 0
+               ? sim_phrase("%" PRIu64 " failed, %" PRIu64 " to compare",
+                            progress->n_failed, progress->n_open)
+               : sim_phrase("%" PRIu64 " failed", progress->n_failed);
+}
+
 static void print_line(const struct progress *progress,
                        const struct progress_bar *bar)
 {
@@ -25,20 +33,24 @@ static void print_line(const struct progress *progress,
         runs = sim_phrase("%" PRIu64 " of %s", progress->n_done,
                           sim_count(progress->n_runs, "run").text);
     }
-    complain("%s, %s, %" PRIu64 " failed", runs.text,
-             progress_bar_pace(bar, progress->n_done).text, progress->n_failed);
+    if (progress->subject != NULL) {
+        runs = sim_phrase("%s: %s", progress->subject, runs.text);
+    }
+    complain("%s, %s, %s", runs.text,
+             progress_bar_pace(bar, progress->n_done).text,
+             describe_failures(progress).text);
 }
 
 /* Draws the bar for runs or for time, whichever is nearer to its end. */
 static void draw_bar(const struct progress *progress, struct progress_bar *bar,
                      uint64_t now_us)
 {
-    char text[256];
+    char text[3 * sizeof(struct sim_phrase) + 8];
     uint64_t done = progress->n_done;
     uint64_t all = progress->n_runs;
-    snprintf(text, sizeof text, "%s, %s, %" PRIu64 " failed",
-             sim_count(done, "run").text, progress_bar_pace(bar, done).text,
-             progress->n_failed);
+    snprintf(text, sizeof text, "%s, %s, %s", sim_count(done, "run").text,
+             progress_bar_pace(bar, done).text,
+             describe_failures(progress).text);
     if (progress->time_us > 0 &&
         (all == 0 || (double)now_us / (double)progress->time_us >
                          (double)done / (double)all)) {
@@ -48,7 +60,8 @@ static void draw_bar(const struct progress *progress, struct progress_bar *bar,
     progress_bar_draw(bar, done, all, text);
 }
 
-void progress_show(struct progress *progress, struct progress_bar *bar)
+void progress_show_line(struct progress *progress,
+                        const struct progress_bar *bar)
 {
     uint64_t now_us = gone_us(bar);
     uint64_t since_us = now_us - progress->line_us;
@@ -57,8 +70,13 @@ void progress_show(struct progress *progress, struct progress_bar *bar)
         print_line(progress, bar);
         progress->line_us = now_us;
     }
+}
+
+void progress_show(struct progress *progress, struct progress_bar *bar)
+{
+    progress_show_line(progress, bar);
     if (progress_bar_due(bar)) {
-        draw_bar(progress, bar, now_us);
+        draw_bar(progress, bar, gone_us(bar));
     }
 }
 

@@ -302,14 +302,23 @@ bool node_exists(const char *word)
     return exists;
 }
 
+/* Returns the value if the arguments begin with this option, or else NULL. */
+static const char *value_of(char **arguments, const char *option)
+{
+    size_t size = strlen(option);
+    if (strncmp(*arguments, option, size) != 0) {
+        return NULL;
+    }
+    const char *rest = *arguments + size;
+    return *rest == '\0' ? arguments[1] : *rest == '=' ? rest + 1 : NULL;
+}
+
 bool node_prepare_process(char **argv)
 {
     sanitizer_keep_arguments(argv);
     for (char **at = argv; *at != NULL && strcmp(*at, "--") != 0; at++) {
-        const char *word = strcmp(*at, "--node") == 0 ? at[1] : NULL;
-        if (strncmp(*at, "--node=", strlen("--node=")) == 0) {
-            word = *at + strlen("--node=");
-        }
+        const char *word = value_of(at, "--node");
+        word = word != NULL ? word : value_of(at, "--against");
         if (word != NULL && strchr(word, '/') != NULL &&
             !sanitizer_prepare(word)) {
             return false;

@@ -1,6 +1,7 @@
 /* Connects a test that is under way to its reference and to the decision. */
 #include <stdlib.h>
 
+#include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "tools/command/causes/decision.h"
 #include "tools/command/causes/findings.h"
@@ -14,6 +15,9 @@
  * steps divided by this, and more than the minimum. */
 #define QUICK_STEPS_DIVISOR 50u
 #define MIN_QUICK_STEPS 4000u
+
+/* The other build's wider search has this many times the runs of the test. */
+#define WIDER_FACTOR 3u
 
 static struct plan_item item_of(const struct tracer *self,
                                 const struct finding_example *example)
@@ -32,22 +36,64 @@ static void show_tracing(const struct tracer *self, const char *activity)
     }
 }
 
+static void add_slices(struct plan_items *list, const struct test *test,
+                       struct test_schedule schedule)
+{
+    for (size_t i = 0; i < schedule.count; i++) {
+        const struct test_slice *slice = &schedule.slices[i];
+        const struct test_entry *entry = &test->plan.entries[slice->entry];
+        const struct test_source source = {entry->topic, slice->entry,
+                                           .name = entry->scenario.name};
+        if (slice->n_seeds > 0) {
+            struct plan_item item = test_item(test, &source);
+            item.request.seeds.range = (struct seeds){
+                slice->first_seed, slice->first_seed + (slice->n_seeds - 1)};
+            item.batch_size = slice->batch_size;
+            item.turns = slice->turns;
+            SIM_PUSH(list->items, list->count, list->capacity, item);
+        }
+    }
+    free(schedule.slices);
+}
+
+/* That is the same test with more runs, and without shards. */
+static struct plan_items wider_search(const struct tracer *self,
+                                      uint64_t least_runs)
+{
+    const struct test *test = ((const struct test_tracer *)self)->test;
+    uint64_t runs = test->budget.runs > 0 ? test->budget.runs
+                                          : test_verdict_runs(&test->verdict) *
+                                                test->budget.shards;
+    runs = WIDER_FACTOR * sim_min(runs, UINT32_MAX);
+    const struct test_budget budget = {sim_max(runs, least_runs),
+                                       test->budget.first_seed, 1, 1};
+    struct plan_items list = {.items = NULL};
+    add_slices(&list, test, test_schedule_required(&test->plan, budget));
+    add_slices(&list, test, test_schedule_rounds(&test->plan, budget));
+    return list;
+}
+
 struct test_tracer test_tracer_of(struct test *test)
 {
     uint64_t max_steps =
         sim_max(test->n_steps / QUICK_STEPS_DIVISOR, MIN_QUICK_STEPS);
     return (struct test_tracer){{&test->workers, &test->request, test->type,
                                  &test->scratch, item_of, show_tracing,
-                                 test->no_shrink ? max_steps : 0},
+                                 test->no_shrink ? max_steps : 0, wider_search},
                                 test};
 }
 
-/* A rate may fall again, so it counts only if it can end the search. */
+/* A rate may fall again, so it counts only if it can end the search. That of
+ * another build also needs all the same runs. */
 static struct criteria criteria_so_far(const struct test *test)
 {
+    bool lacks_other_runs =
+        test->reference.examiner.against != NULL &&
+        test->verdict.findings.other.runs < test_verdict_runs(&test->verdict);
     return (struct criteria){.baseline = &test->reference.baseline,
                              .rules_fail = test->verdict.rules,
-                             .skips_rates = test->stop_after == 0,
+                             .skips_rates =
+                                 test->stop_after == 0 || lacks_other_runs,
                              .accepts_all = test->reference.baseline.updates};
 }
 
@@ -67,6 +113,7 @@ void test_decide_so_far(struct test *test)
     test->verdict.decision =
         decision_make(&test->verdict.findings, &topics, &criteria);
     test->progress.n_failed = test->verdict.decision.failed_runs;
+    test->progress.n_open = test->verdict.decision.open_runs;
     free(topics.items);
 }
 
@@ -74,6 +121,12 @@ bool test_has_enough(const struct test *test)
 {
     return test->stop_after > 0 &&
            test->verdict.decision.failed_runs >= test->stop_after;
+}
+
+bool test_awaits_comparison(const struct test *test)
+{
+    return test->stop_after > 0 && test->reference.examiner.against != NULL &&
+           test->verdict.decision.open_runs > test->n_left_open;
 }
 
 void test_finish_reference(struct test *test)
@@ -89,6 +142,7 @@ void test_finish_reference(struct test *test)
     free(topics.items);
 
     test_decide_so_far(test);
+    test->n_left_open = test->verdict.decision.open_runs;
     if (!good) {
         test->end =
             runner_is_interrupted() ? DRIVER_INTERRUPTED : DRIVER_GIVEN_UP;

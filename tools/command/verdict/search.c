@@ -227,19 +227,11 @@ bool test_search(struct test *test)
         test_shard_runs(budget->runs, budget->shard, budget->shards);
     test->progress.n_runs = verdict->runs_asked;
     run_required(test);
-    bool is_settled = false;
-    if (test->stop_after > 0 && test->end == DRIVER_DONE &&
-        verdict->decision.has_open) {
-        test_finish_reference(test);
-        is_settled = test->end != DRIVER_DONE;
-    }
     test_retry_points(test);
     test->is_past_floor = true;
     run_further_seeds(test);
     test_follow_up(test);
-    if (!is_settled) {
-        test_finish_reference(test);
-    }
+    test_finish_reference(test);
     test->progress.n_done = test_verdict_runs(verdict);
     verdict->has_error = test->end == DRIVER_GIVEN_UP;
     verdict->is_cut_short =

@@ -318,6 +318,10 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
     stage->n_seeds_done[batch->item] =
         batch->seeds.last -
         stage->items[batch->item].request.seeds.range.first + 1;
+    if (driver->end == DRIVER_DONE && test_awaits_comparison(stage->test)) {
+        stage->is_paused = true;
+        driver_stop(driver);
+    }
     if (driver->end != DRIVER_DONE || !is_preview_due(stage->test)) {
         return;
     }
@@ -446,6 +450,12 @@ static void run_until_pause(struct test_stage *stage)
 {
     struct test *test = stage->test;
     bool has_runs = stage->plan.n_items > 0;
+    if (test_awaits_comparison(test)) {
+        test_finish_reference(test);
+    }
+    if (test->end != DRIVER_DONE) {
+        return;
+    }
     if (has_runs && is_preview_due(test)) {
         test->preview(test, true);
     }

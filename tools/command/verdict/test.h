@@ -51,6 +51,7 @@ struct test {
     bool has_budget;         /* Whether --time or --runs was given. */
     struct test_pace pace;   /* How fast the required runs are. */
     uint64_t floor_began_us; /* Wall clock when the first of them began. */
+    uint64_t n_left_open;    /* Runs that the last comparison has left open. */
     uint64_t n_steps;        /* Steps of all runs so far. */
     bool has_told_pace;      /* Whether the user knows that they are slow. */
     bool is_past_floor;      /* Whether the required runs are over. */
@@ -108,6 +109,9 @@ void test_decide_so_far(struct test *test);
 
 /* Returns whether that decision has the failures that --stop-after asks for. */
 bool test_has_enough(const struct test *test);
+
+/* Returns whether a failure would count for --stop-after if it were new. */
+bool test_awaits_comparison(const struct test *test);
 
 /* Makes the runs of reference_finish(), which may end the test. */
 void test_finish_reference(struct test *test);

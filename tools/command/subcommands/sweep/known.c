@@ -75,7 +75,7 @@ void sweep_list_late_failures(struct sweep_report *report)
         const struct failed_run *run = &finding->example.run;
         struct sweep_scenario *scenario =
             &report->scenarios[finding->example.topic];
-        if (!finding->fails ||
+        if (!finding->fails || finding->is_witness ||
             sweep_scenario_failure(scenario, run->seed) != NULL) {
             continue;
         }
@@ -118,15 +118,20 @@ static void print_cause(const struct findings *findings,
     terminal_print(out, label->style, label->word);
     fprintf(out, ": %s (%s)\n", finding_title(cause),
             sim_count(runs, "run").text);
-    if (!cause->is_allowed) {
+    if (!cause->is_allowed && !cause->is_skipped) {
         known_print_standing(cause, 4, out);
         if (cause->example.diagnosis.led_there) {
             diagnosis_print_statement(&cause->example.diagnosis, out);
         }
         diagnosis_print_shared(&cause->example.diagnosis, out);
         char *identity = identity_describe(&cause->identity);
-        fprintf(out, "    Cause: %s\n    Repeat: %s\n", identity,
-                cause->example.run.repro_command);
+        const struct failed_run *run = &cause->example.run;
+        fprintf(out, "    Cause: %s\n", identity);
+        if (!cause->is_witness) {
+            fprintf(out, "    Repeat: %s\n", run->repro_command);
+        } else if (run->saved_path != NULL) {
+            fprintf(out, "    Saved in %s\n", run->saved_path);
+        }
         free(identity);
     }
 }

@@ -7,6 +7,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "tools/command/causes/findings.h"
 #include "tools/command/causes/tracer.h"
 #include "tools/command/cli/folder.h"
@@ -19,7 +20,7 @@
 #include "tools/command/runner/batches.h"
 #include "tools/command/runner/runner.h"
 
-/* A pause repeats all runs on the other build, so the next one comes only after
+/* A pause ends the runs that are under way, so the next one comes only after
  * this many times as many. */
 #define PAUSE_FACTOR 4u
 
@@ -113,8 +114,13 @@ static char *repeat_of(const struct sweep_options *options, const char *path,
 static struct criteria criteria_so_far(const struct sweep *sweep)
 {
     const struct baseline *baseline = &sweep->options.reference->baseline;
-    return (struct criteria){baseline, .is_sweep = true,
-                             .accepts_all = baseline->updates};
+    const struct other_build *other = &sweep->report.findings.other;
+    /* A rate needs all the same runs of the other build. */
+    return (struct criteria){
+        baseline, .is_sweep = true,
+        .skips_rates = other->node != NULL &&
+                       other->runs < sweep_report_runs(&sweep->report),
+        .accepts_all = baseline->updates};
 }
 
 /* Makes the decision on the runs so far, and returns whether it has the
@@ -263,6 +269,7 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
 struct sweep_tracer {
     struct tracer base;
     const struct sweep_options *options;
+    const struct sweep_report *report;
 };
 
 static struct plan_item item_of(const struct tracer *self,
@@ -270,18 +277,49 @@ static struct plan_item item_of(const struct tracer *self,
 {
     const struct sweep_options *options =
         ((const struct sweep_tracer *)self)->options;
-    return (struct plan_item){
-        options->request, options->type,
-        .path = sim_strdup(options->scenarios[example->topic])};
+    struct plan_item item = {options->request, options->type, .path = NULL};
+    if (example->file != NULL) { /* It has all the options in it. */
+        item = tracer_item_of_file(self, example->file);
+    }
+    item.path =
+        sim_strdup(example->file != NULL ? example->file
+                                         : options->scenarios[example->topic]);
+    return item;
+}
+
+/* Those are the seeds of all shards. With --time, nobody knows how far the
+ * other shards have got, so each counts as this one. */
+static struct plan_items wider_search(const struct tracer *self,
+                                      uint64_t least_runs)
+{
+    const struct sweep_tracer *tracer = (const struct sweep_tracer *)self;
+    const struct sweep_options *options = tracer->options;
+    struct seeds seeds = options->seeds;
+    if (options->plan.time_us > 0 || options->stop_after > 0) {
+        uint64_t runs =
+            sweep_report_runs(tracer->report) * tracer->report->shards.count;
+        uint64_t more = sim_max(runs, least_runs) / options->n_scenarios;
+        seeds.last = seeds.first + sim_min(more, seeds.last - seeds.first);
+    }
+
+    struct plan_items list = {.items = NULL};
+    for (uint32_t i = 0; i < options->n_scenarios; i++) {
+        struct plan_item item = {options->request, options->type,
+                                 .path = sim_strdup(options->scenarios[i])};
+        item.request.seeds.range = seeds;
+        SIM_PUSH(list.items, list.count, list.capacity, item);
+    }
+    return list;
 }
 
 static struct sweep_tracer tracer_of(struct sweep *sweep)
 {
     const struct sweep_options *options = &sweep->options;
-    return (struct sweep_tracer){{&options->plan, &options->request,
-                                  options->type, &sweep->scratch,
-                                  .item_of = item_of},
-                                 options};
+    return (struct sweep_tracer){
+        {&options->plan, &options->request, options->type, &sweep->scratch,
+         .item_of = item_of, .wider_search = wider_search},
+        options,
+        &sweep->report};
 }
 
 static void finish_reference(struct sweep *sweep, const struct tracer *tracer)

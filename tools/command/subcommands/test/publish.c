@@ -16,7 +16,7 @@ static void annotate_causes_for_github(const struct test_verdict *verdict,
     for (size_t i = 0; i < verdict->findings.count; i++) {
         const struct finding *finding = &verdict->findings.items[i];
         if (finding->is_allowed || finding->is_old_deviation ||
-            !test_is_cause(verdict, finding)) {
+            finding->is_skipped || !test_is_cause(verdict, finding)) {
             continue;
         }
         char *command = test_next_command(verdict, finding, program);

@@ -57,8 +57,8 @@ char *test_repeat_command(const struct test_verdict *verdict,
     const struct finding_example *example = &finding->example;
     struct run_request request = {.node = verdict->node};
     uint32_t topic = example->topic;
-    if (test_topics[topic].kind == TOPIC_FOLLOW_UP &&
-        !example->is_on_new_cluster) {
+    if (finding->is_witness || (test_topics[topic].kind == TOPIC_FOLLOW_UP &&
+                                !example->is_on_new_cluster)) {
         return example->run.saved_path != NULL
                    ? run_request_command(&request, program, "replay",
                                          example->run.saved_path)

@@ -107,7 +107,7 @@ static void print_briefly(const struct screen *screen,
         return;
     }
     print_title(cause, out);
-    if (cause->is_allowed) {
+    if (cause->is_allowed || cause->is_skipped) {
         return;
     }
     if (shows_text) {

@@ -1,0 +1,119 @@
+#include "tools/command/causes/witness.h"
+
+#include <cjson/cJSON.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/cli/scratch.h"
+#include "tools/command/failure/failure.h"
+#include "tools/command/jobs/driver.h"
+
+struct witness_run {
+    struct plan plan;
+    const struct finding *origin;
+    const char *rule;
+    struct findings *found;
+};
+
+static bool has_finding_about(const struct findings *findings, const char *rule)
+{
+    for (size_t i = 0; i < findings->count; i++) {
+        const struct finding *finding = &findings->items[i];
+        if (finding->result == TEST_DEVIATES &&
+            strcmp(finding->id.rule, rule) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The breach and the old failure may be in one step, which leaves no witness.
+ */
+static void take_run(struct plan *self, const struct plan_batch *batch,
+                     struct driver *driver)
+{
+    (void)driver;
+    const struct witness_run *run = (struct witness_run *)self;
+    const struct finding_example *origin = &run->origin->example;
+    const struct failed_run *failure =
+        batch->n_outcomes > 0 ? batch->outcomes->failure : NULL;
+    if (failure == NULL || test_result_of(&failure->id) != TEST_DEVIATES ||
+        strcmp(failure->id.rule, run->rule) != 0) {
+        return;
+    }
+
+    struct finding witness = finding_of_run(
+        failure, origin->scenario, origin->topic, run->origin->n_topics);
+    witness.is_witness = true;
+    witness.runs[origin->topic] = 0; /* Its origin counts that run. */
+    witness.example.position = origin->position;
+    witness.example.file = self->items->path;
+    finding_note_broken_rules(&witness);
+    findings_add(run->found, witness);
+}
+
+/* Returns the origin's scenario with "only_rule", to be freed; or NULL. */
+static char *scenario_until(const struct tracer *tracer,
+                            const struct finding_example *origin,
+                            const char *rule)
+{
+    char *whole = tracer_scenario_of(tracer, origin, origin->run.continuation);
+    cJSON *tree = whole != NULL ? cJSON_Parse(whole) : NULL;
+    free(whole);
+    if (tree == NULL) {
+        return NULL;
+    }
+    cJSON_DeleteItemFromObject(tree, "only_rule");
+    cJSON_AddStringToObject(tree, "only_rule", rule);
+    char *text = json_print(tree);
+    cJSON_Delete(tree);
+    return text;
+}
+
+static void find_witness(const struct tracer *tracer,
+                         const struct finding *origin, const char *rule,
+                         struct findings *found)
+{
+    char *text = scenario_until(tracer, &origin->example, rule);
+    if (text == NULL) {
+        return;
+    }
+    uint64_t seed = origin->example.run.seed;
+    struct plan_item item =
+        tracer_item_of_file(tracer, scratch_write(tracer->scratch, rule, text));
+    item.request.seeds =
+        (struct option_seeds){.given = true, .range = {seed, seed}};
+    free(text);
+
+    struct witness_run run = {tracer_plan(tracer), origin, rule, found};
+    run.plan.items = &item;
+    run.plan.n_items = 1;
+    run.plan.take = take_run;
+    if (item.path != NULL) {
+        plan_run(&run.plan);
+    }
+}
+
+void witness_add_missing(const struct tracer *tracer, struct findings *findings)
+{
+    struct findings found = {.items = NULL};
+    for (size_t i = 0; i < findings->count; i++) {
+        const struct finding *origin = &findings->items[i];
+        for (size_t k = 0; origin->standing == STANDING_NEW_RULE &&
+                           k < origin->new_rules.count;
+             k++) {
+            const char *rule = origin->new_rules.items[k];
+            if (!failure_is_own_miss(rule) &&
+                !has_finding_about(findings, rule) &&
+                !has_finding_about(&found, rule)) {
+                find_witness(tracer, origin, rule, &found);
+            }
+        }
+    }
+    for (size_t i = 0; i < found.count; i++) {
+        findings_add(findings, found.items[i]);
+    }
+    free(found.items);
+}
