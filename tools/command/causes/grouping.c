@@ -90,7 +90,8 @@ guilty_statement(const struct finding *finding)
 
 /* Unrelated defects change the state through the same setter, so the line that
  * calls the statement's function has to be the same too. */
-static bool has_same_statement(const struct finding *a, const struct finding *b)
+static bool is_marked_at_same_line(const struct finding *a,
+                                   const struct finding *b)
 {
     const struct diagnosis_location *one = guilty_statement(a);
     const struct diagnosis_location *other = guilty_statement(b);
@@ -124,7 +125,7 @@ static bool belongs_under(const struct finding *finding,
     return (first->fails || !finding->fails) &&
            first->is_allowed == finding->is_allowed &&
            finding_is_known(first) == finding_is_known(finding) &&
-           (has_same_identity || has_same_statement(first, finding));
+           (has_same_identity || is_marked_at_same_line(first, finding));
 }
 
 void findings_group(struct findings *findings)

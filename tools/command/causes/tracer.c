@@ -294,8 +294,9 @@ bool tracer_save(const struct tracer *tracer, struct finding *const *findings,
         }
         if (good) {
             const struct finding_example *example = &findings[i]->example;
-            artifact_add_place(example->run.saved_path,
-                               guilty_place_of(&example->diagnosis));
+            const struct guilty_place place =
+                guilty_place_of(&example->diagnosis);
+            artifact_add_place(example->run.saved_path, &place);
         }
     }
     return good;

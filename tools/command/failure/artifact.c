@@ -195,11 +195,17 @@ static void read_place(struct sim_json *json, struct guilty_place *place)
         sim_json_member(json, sim_json_top(json), "place");
     const char *functions = newer_text_of(json, object, "functions");
     const char *line = newer_text_of(json, object, "line");
-    if (object != NULL && functions != NULL && line != NULL) {
-        snprintf(place->functions, sizeof place->functions, "%s", functions);
-        snprintf(place->line, sizeof place->line, "%s", line);
-        terminal_make_plain(place->functions, TERMINAL_ONE_LINE);
-        terminal_make_plain(place->line, TERMINAL_ONE_LINE);
+    if (object == NULL || functions == NULL || line == NULL) {
+        return;
+    }
+    snprintf(place->line, sizeof place->line, "%s", line);
+    terminal_make_plain(place->line, TERMINAL_ONE_LINE);
+    guilty_place_read_functions(place, functions);
+
+    object = sim_json_member(json, sim_json_top(json), "identity");
+    for (enum identity_part i = 0; object != NULL && i < IDENTITY_PARTS; i++) {
+        identity_set(&place->cause, i,
+                     newer_text_of(json, object, identity_key(i)));
     }
 }
 

@@ -11,14 +11,17 @@
  *   max_steps, max_time_us  the run's limits, if it had any
  *   failure            "what", "check", "kind", "rule" and "site" (failure.h),
  *                      the "text" of this one failure, the "error" that a
- * program has reported as its crash, and that crash's "fingerprint" diagnosis
- * the stack of a crash or a hang, for people to read exemptions         with
- * "node": their names (exemptions.def), or "none" steps, time_us, hash  the
- * length and the hash of the whole run guilty             the first "step" to
- * break a "rule" of Raft, if known place              the guilty "functions"
- * and "line", if they were traced rate               how often other seeds
- * failed, if `test` measured it faults             the lines of the trace at
- * which faults struck last_steps         the last lines of the trace
+ *                      program has reported as its crash, and that crash's
+ *                      "fingerprint"
+ *   diagnosis          the stack of a crash or a hang, for people to read
+ *   exemptions         with "node": their names (exemptions.def), or "none"
+ *   steps, time_us, hash  the length and the hash of the whole run
+ *   guilty             the first "step" to break a "rule" of Raft, if known
+ *   identity           that of its cause (identity.h), if that was traced
+ *   place              then also its first "functions", and its "line"
+ *   rate               how often other seeds failed, if `test` measured it
+ *   faults             the lines of the trace at which faults struck
+ *   last_steps         the last lines of the trace
  *   server_file        the text of a shipped server's file (server_copy.h)
  *   scenario           the scenario, with its random choices made
  *   decisions          the random decisions (sim/run/recording_json.h)
@@ -89,7 +92,7 @@ char *artifact_save_unrecorded(const char *directory, const char *file,
 void artifact_add_rate(const char *path, const struct rate *rate);
 
 /* Does the same with a place, unless that is unknown or the file has one. */
-void artifact_add_place(const char *path, struct guilty_place place);
+void artifact_add_place(const char *path, const struct guilty_place *place);
 
 /* Returns whether files can probably be saved there, and prints on stderr if
  * they cannot. It creates nothing. */

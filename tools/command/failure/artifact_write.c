@@ -482,14 +482,23 @@ void artifact_add_rate(const char *path, const struct rate *rate)
     }
 }
 
-void artifact_add_place(const char *path, struct guilty_place place)
+static void add_written_member(const char *path, const char *key,
+                               struct sim_json_writer *json)
 {
-    if (guilty_place_is_known(&place)) {
-        struct sim_json_writer json = {.text = NULL};
-        guilty_place_put(&json, NULL, &place);
-        char *value = sim_format("%.*s", (int)json.size, json.text);
-        add_member(path, "place", value);
-        free(value);
-        sim_json_writer_clear(&json);
+    char *value = sim_format("%.*s", (int)json->size, json->text);
+    add_member(path, key, value);
+    free(value);
+    sim_json_writer_clear(json);
+}
+
+void artifact_add_place(const char *path, const struct guilty_place *place)
+{
+    if (guilty_place_is_known(place)) {
+        struct sim_json_writer identity = {.text = NULL};
+        struct sim_json_writer functions = {.text = NULL};
+        identity_put(&identity, NULL, &place->cause);
+        guilty_place_put(&functions, NULL, place);
+        add_written_member(path, "identity", &identity);
+        add_written_member(path, "place", &functions);
     }
 }

@@ -36,8 +36,9 @@ struct examined {
     enum comparison comparison;
     bool is_only_here; /* The other build got to the end without such a failure.
                         */
-    bool is_alike; /* It failed with the same signature, so no place was sought.
-                    */
+    bool is_alike;     /* It failed with the same identity, as far as that was
+                        * sought.
+                        */
     bool is_breach_shared; /* It broke the blamed rule in the same step. */
 };
 

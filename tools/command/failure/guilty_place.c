@@ -1,5 +1,6 @@
 #include "tools/command/failure/guilty_place.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/json_write.h"
@@ -8,8 +9,9 @@
 #include "sim/random/recording.h"
 #include "tools/command/runner/runner.h"
 
-/* The callers tell apart two defects that share a setter or a sender. */
+/* The text of a place has so many functions, with this between them. */
 #define MAX_FRAMES 3u
+#define FROM ", from "
 
 struct guilty_place guilty_place_of(const struct diagnosis *diagnosis)
 {
@@ -22,18 +24,12 @@ struct guilty_place guilty_place_of(const struct diagnosis *diagnosis)
         return place;
     }
 
-    struct sim_text functions =
-        sim_text_in(place.functions, sizeof place.functions);
-    for (size_t i = 0; i < guilty->n_frames && i < MAX_FRAMES; i++) {
-        sim_text_add(&functions, "%s%s", i > 0 ? ", from " : "",
-                     guilty->frames[i].function);
-    }
+    place.cause = identity_of_breach(diagnosis);
     const char *slash = strrchr(guilty->frames->file, '/');
     struct sim_text line = sim_text_in(place.line, sizeof place.line);
     sim_text_add(&line, "%s%s",
                  slash != NULL ? slash + 1 : guilty->frames->file,
                  diagnosis_line_suffix(guilty->frames).text);
-    sim_utf8_clean(place.functions);
     sim_utf8_clean(place.line);
     return place;
 }
@@ -70,14 +66,44 @@ struct guilty_place guilty_place_find(const struct sim_scenario *scenario,
 
 bool guilty_place_is_known(const struct guilty_place *place)
 {
-    return place->functions[0] != '\0';
+    return identity_has(&place->cause, IDENTITY_FUNCTION);
 }
 
-bool guilty_place_differs(const struct guilty_place *a,
-                          const struct guilty_place *b)
+/* Appends the first parts of a list, with another separator. */
+static void add_parts(struct sim_text *text, const char *list,
+                      const char *separator, const char *new_separator,
+                      size_t most)
 {
-    return guilty_place_is_known(a) && guilty_place_is_known(b) &&
-           strcmp(a->functions, b->functions) != 0;
+    for (size_t i = 0; i < most && list != NULL && list[0] != '\0'; i++) {
+        const char *end = strstr(list, separator);
+        size_t size = end != NULL ? (size_t)(end - list) : strlen(list);
+        sim_text_add(text, "%s%.*s", text->size > 0 ? new_separator : "",
+                     (int)size, list);
+        list = end != NULL ? end + strlen(separator) : NULL;
+    }
+}
+
+char *guilty_place_functions(const struct guilty_place *place)
+{
+    struct sim_text text = {0};
+    sim_text_put(&text, place->cause.parts[IDENTITY_FUNCTION]);
+    add_parts(&text, place->cause.parts[IDENTITY_CALLERS], IDENTITY_CALLED_BY,
+              FROM, MAX_FRAMES - 1);
+    return text.bytes;
+}
+
+void guilty_place_read_functions(struct guilty_place *place, const char *text)
+{
+    const char *rest = strstr(text, FROM);
+    struct sim_text function = {0};
+    struct sim_text callers = {0};
+    add_parts(&function, text, FROM, "", 1);
+    add_parts(&callers, rest != NULL ? rest + strlen(FROM) : NULL, FROM,
+              IDENTITY_CALLED_BY, MAX_FRAMES - 1);
+    identity_set(&place->cause, IDENTITY_FUNCTION, function.bytes);
+    identity_set(&place->cause, IDENTITY_CALLERS, callers.bytes);
+    free(function.bytes);
+    free(callers.bytes);
 }
 
 void guilty_place_put(struct sim_json_writer *json, const char *key,
@@ -85,7 +111,9 @@ void guilty_place_put(struct sim_json_writer *json, const char *key,
 {
     if (guilty_place_is_known(place)) {
         sim_json_open_object(json, key);
-        sim_json_put_text(json, "functions", place->functions);
+        char *functions = guilty_place_functions(place);
+        sim_json_put_text(json, "functions", functions);
+        free(functions);
         sim_json_put_text(json, "line", place->line);
         sim_json_close_object(json);
     }

@@ -1,5 +1,6 @@
 #include "tools/command/failure/identity.h"
 
+#include <assert.h>
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
@@ -26,9 +27,13 @@ static const char *const keys[IDENTITY_PARTS] = {
     [IDENTITY_INPUT] = "input",         [IDENTITY_CALLERS] = "callers",
 };
 
-/* Stores the words of `text`, which may be NULL, with single spaces. */
-static void set_part(struct identity *identity, enum identity_part part,
-                     const char *text)
+const char *identity_key(enum identity_part part)
+{
+    return keys[part];
+}
+
+void identity_set(struct identity *identity, enum identity_part part,
+                  const char *text)
 {
     struct sim_text words =
         sim_text_in(identity->parts[part], sizeof identity->parts[part]);
@@ -166,11 +171,11 @@ static void set_place(struct identity *identity,
 {
     struct sim_text callers = {0};
     for (size_t i = 1; i < stack->n_frames && i <= max_callers; i++) {
-        sim_text_add(&callers, "%s%s", i > 1 ? " < " : "",
+        sim_text_add(&callers, "%s%s", i > 1 ? IDENTITY_CALLED_BY : "",
                      stack->frames[i].function);
     }
-    set_part(identity, IDENTITY_FUNCTION, stack->frames->function);
-    set_part(identity, IDENTITY_CALLERS, callers.bytes);
+    identity_set(identity, IDENTITY_FUNCTION, stack->frames->function);
+    identity_set(identity, IDENTITY_CALLERS, callers.bytes);
     free(callers.bytes);
 }
 
@@ -180,12 +185,12 @@ static void identify_crash(struct identity *identity, const struct failure *id,
                            const struct diagnosis_location *stack)
 {
     const char *name = id->site[0] != '\0' ? id->site : failure_identifier(id);
-    set_part(identity, IDENTITY_CRASH, name);
+    identity_set(identity, IDENTITY_CRASH, name);
     remove_line_numbers(identity->parts[IDENTITY_CRASH]);
 
     /* The stack of a hang may be a sample at an arbitrary time. */
     if (failure_is_hang(id) && !failure_is_slow_run(id)) {
-        set_part(identity, IDENTITY_CRASH, IDENTITY_HANG);
+        identity_set(identity, IDENTITY_CRASH, IDENTITY_HANG);
     }
     if (stack == NULL || failure_is_hang(id) || failure_is_hung_program(id)) {
         return;
@@ -199,38 +204,53 @@ static void identify_crash(struct identity *identity, const struct failure *id,
             add_statement(&statements, &stack->frames[i]);
         }
     }
-    set_part(identity, IDENTITY_STATEMENT, statements.bytes);
+    identity_set(identity, IDENTITY_STATEMENT, statements.bytes);
     free(statements.bytes);
+}
+
+/* Without lines, a library cannot be told from its adapter. */
+static void set_guilty_place(struct identity *identity,
+                             const struct diagnosis *diagnosis)
+{
+    const struct diagnosis_location *guilty =
+        diagnosis_lasting_location(diagnosis);
+    if (guilty != NULL && guilty->frames->line > 0) {
+        set_place(identity, guilty, MAX_CALLERS);
+    }
+}
+
+static void identify_breach(struct identity *identity,
+                            const struct diagnosis *diagnosis)
+{
+    set_guilty_place(identity, diagnosis);
+    identity_set(identity, IDENTITY_RULE, diagnosis->rule);
+    identity_set(identity, IDENTITY_WAY, diagnosis->way);
+    identity_set(identity, IDENTITY_INPUT, diagnosis->input);
 }
 
 static void identify_violation(struct identity *identity,
                                const struct failed_run *run,
                                const struct diagnosis *diagnosis)
 {
-    const struct diagnosis_location *guilty =
-        diagnosis_lasting_location(diagnosis);
-    /* A statement that broke no rule is only where the harm has shown, and that
-     * varies. Without lines, a library cannot be told from its adapter. */
-    bool is_harm = diagnosis->led_there && diagnosis->rule == NULL;
-    if (guilty != NULL && guilty->frames->line > 0 && !is_harm) {
-        set_place(identity, guilty, MAX_CALLERS);
-    }
     if (diagnosis->led_there && diagnosis->rule != NULL) {
-        set_part(identity, IDENTITY_RULE, diagnosis->rule);
-        set_part(identity, IDENTITY_WAY, diagnosis->way);
-        set_part(identity, IDENTITY_INPUT, diagnosis->input);
+        identify_breach(identity, diagnosis);
         return;
     }
+    /* A statement that broke no rule is only where the harm has shown, and that
+     * varies. */
+    if (!diagnosis->led_there) {
+        set_guilty_place(identity, diagnosis);
+    }
 
-    set_part(identity, IDENTITY_EXCHANGE, diagnosis->exchange);
+    identity_set(identity, IDENTITY_EXCHANGE, diagnosis->exchange);
     if (run->id.rule[0] != '\0') {
-        set_part(identity, IDENTITY_RULE, run->id.rule);
+        identity_set(identity, IDENTITY_RULE, run->id.rule);
     } else if (run->id.type == FAILURE_EXPECTATION) {
-        set_part(identity, IDENTITY_CHECK, run->id.kind);
+        identity_set(identity, IDENTITY_CHECK, run->id.kind);
     } else if (run->stall != SIM_STALL_UNNAMED) {
-        set_part(identity, IDENTITY_STALL, sim_stall_kind_name(run->stall));
+        identity_set(identity, IDENTITY_STALL, sim_stall_kind_name(run->stall));
     } else {
-        set_part(identity, IDENTITY_CHECK, failure_check_name(&run->id));
+        identity_set(identity, IDENTITY_CHECK, failure_check_name(&run->id));
     }
 }
 
@@ -253,18 +273,26 @@ struct identity identity_of(const struct failed_run *run)
     }
     /* A broken rule does not stand for other expectations that were missed. */
     if (id->n_unmet > 1) {
-        set_part(&identity, IDENTITY_CHECK, id->kind);
+        identity_set(&identity, IDENTITY_CHECK, id->kind);
     }
     diagnosis_clear(&diagnosis);
+    return identity;
+}
+
+struct identity identity_of_breach(const struct diagnosis *diagnosis)
+{
+    assert(diagnosis->led_there && diagnosis->rule != NULL);
+    struct identity identity = {0};
+    identify_breach(&identity, diagnosis);
     return identity;
 }
 
 struct identity identity_coarse(const struct identity *identity)
 {
     struct identity coarse = *identity;
-    set_part(&coarse, IDENTITY_WAY, NULL);
-    set_part(&coarse, IDENTITY_INPUT, NULL);
-    set_part(&coarse, IDENTITY_CALLERS, NULL);
+    identity_set(&coarse, IDENTITY_WAY, NULL);
+    identity_set(&coarse, IDENTITY_INPUT, NULL);
+    identity_set(&coarse, IDENTITY_CALLERS, NULL);
     return coarse;
 }
 
@@ -305,7 +333,7 @@ char *identity_guilty_statement(const struct failed_run *run)
     if (stack->n_frames > 0) {
         add_statement(&text, stack->frames);
     }
-    set_part(&identity, IDENTITY_STATEMENT, text.bytes);
+    identity_set(&identity, IDENTITY_STATEMENT, text.bytes);
     free(text.bytes);
     diagnosis_clear(&diagnosis);
     return sim_strdup(identity.parts[IDENTITY_STATEMENT]);
@@ -341,6 +369,24 @@ bool identity_is_alike(const struct identity *a, const struct identity *b)
         }
     }
     return true;
+}
+
+/* Returns whether `all` begins with all the callers of `some`. */
+static bool has_callers(const struct identity *all, const struct identity *some)
+{
+    const char *callers = all->parts[IDENTITY_CALLERS];
+    size_t size = strlen(some->parts[IDENTITY_CALLERS]);
+    return strncmp(callers, some->parts[IDENTITY_CALLERS], size) == 0 &&
+           (callers[size] == '\0' || callers[size] == ' ');
+}
+
+bool identity_is_elsewhere(const struct identity *a, const struct identity *b)
+{
+    return identity_has(a, IDENTITY_FUNCTION) &&
+           identity_has(b, IDENTITY_FUNCTION) &&
+           (strcmp(a->parts[IDENTITY_FUNCTION], b->parts[IDENTITY_FUNCTION]) !=
+                0 ||
+            !(has_callers(a, b) || has_callers(b, a)));
 }
 
 bool identity_fits(const struct identity *run, const struct identity *cause)
@@ -389,7 +435,7 @@ bool identity_read(struct identity *identity, const cJSON *member)
 {
     int n_read = 0;
     for (enum identity_part i = 0; i < IDENTITY_PARTS; i++) {
-        set_part(identity, i, json_text(member, keys[i]));
+        identity_set(identity, i, json_text(member, keys[i]));
         n_read += identity_has(identity, i);
     }
     return n_read > 0 && n_read == cJSON_GetArraySize(member);

@@ -39,6 +39,9 @@ enum identity_part {
 /* The crash of an adapter whose step does not end. */
 #define IDENTITY_HANG "hang"
 
+/* This stands between two callers. */
+#define IDENTITY_CALLED_BY " < "
+
 /* All zero means that no identity was established. */
 struct identity {
     char parts[IDENTITY_PARTS][FAILURE_SITE_SIZE];
@@ -47,6 +50,16 @@ struct identity {
 /* Returns the identity of a run, which a worker has made with --identify or
  * with --diagnose. */
 struct identity identity_of(const struct failed_run *run);
+
+/* Returns that of a diagnosis in which a broken rule led to the failure. */
+struct identity identity_of_breach(const struct diagnosis *diagnosis);
+
+/* Returns the part's name in JSON. */
+const char *identity_key(enum identity_part part);
+
+/* Stores the words of `text`, which may be NULL, with single spaces. */
+void identity_set(struct identity *identity, enum identity_part part,
+                  const char *text);
 
 bool identity_is_empty(const struct identity *identity);
 
@@ -82,6 +95,9 @@ int identity_compare(const struct identity *a, const struct identity *b);
 
 /* Returns whether they are equal but for their places. */
 bool identity_is_alike(const struct identity *a, const struct identity *b);
+
+/* Returns whether both have a place, and those differ as far as both go. */
+bool identity_is_elsewhere(const struct identity *a, const struct identity *b);
 
 /* Returns whether they are equal, or `run` only lacks what a trace would add.
  * That groups failures, but must never excuse one. */

@@ -226,7 +226,7 @@ void replay_compare_place(const struct artifact *artifact,
         return;
     }
     struct guilty_place place = place_of_run(artifact, options, outcome);
-    if (guilty_place_differs(&place, &artifact->place)) {
+    if (identity_is_elsewhere(&place.cause, &artifact->place.cause)) {
         replay->end = REPLAY_OTHER;
         replay->other_place = place;
     }
@@ -385,7 +385,7 @@ static void take_failure(const struct attempt *attempt, const char *directory,
     struct replay_search *search = &replay->search;
     struct guilty_place place =
         place_of_run(artifact, &attempt->options, &attempt->outcome);
-    if (guilty_place_differs(&place, &artifact->place)) {
+    if (identity_is_elsewhere(&place.cause, &artifact->place.cause)) {
         search->n_other_failures++;
         search->n_elsewhere++;
         if (!guilty_place_is_known(&replay->other_place)) {
@@ -402,7 +402,7 @@ static void take_failure(const struct attempt *attempt, const char *directory,
         directory, artifact->file, &artifact->expanded, &attempt->options,
         &attempt->outcome, attempt->replay.differs);
     if (search->saved_path != NULL) {
-        artifact_add_place(search->saved_path, place);
+        artifact_add_place(search->saved_path, &place);
     }
 }
 

@@ -154,7 +154,9 @@ static bool fails_elsewhere(const struct replay *replay)
 static void print_place(const char *label, const struct guilty_place *place,
                         FILE *out)
 {
-    fprintf(out, "    %-5s  %s, in %s\n", label, place->line, place->functions);
+    char *functions = guilty_place_functions(place);
+    fprintf(out, "    %-5s  %s, in %s\n", label, place->line, functions);
+    free(functions);
 }
 
 /* Prints the evidence for the replay's state, and advice if it is undecided. */
