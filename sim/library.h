@@ -30,6 +30,9 @@ struct sim_change {
     bool joint; /* By joint consensus; only with SIM_FEATURE_JOINT. */
 };
 
+/* What change() returns for a kind of change that the library lacks. */
+#define SIM_UNSUPPORTED UINT64_MAX
+
 /* One node, from a start to the next crash. The functions of `struct
  * sim_library` may read the first group of fields. */
 struct sim_adapter {
@@ -115,7 +118,8 @@ struct sim_library {
     struct sim_node_type type;
 
     /* Asks a leader for other members. Returns the index of the new entry, or 0
-     * if the library rejects the request, which is then repeated later. This
+     * if the library rejects the request, which is then repeated later, or
+     * SIM_UNSUPPORTED if it never makes such a change. This
      * function implies SIM_FEATURE_MEMBERS, and replaces bootstrap(),
      * configuration() and snapshot_configuration() of `type`. */
     uint64_t (*change)(struct sim_adapter *node,

@@ -265,6 +265,10 @@ static inline void sim_adapter__change(struct sim_adapter *self,
     struct sim_change change = sim_adapter__change_of(self, input);
     uint64_t end_before = self->answers.end;
     uint64_t index = self->library->change(self, &change);
+    if (index == SIM_UNSUPPORTED) {
+        sim_answers_reject(&self->answers, tag, SIM_NEVER_SO, SIM_NONE);
+        return;
+    }
     struct sim_position position = {
         view.hard_state.term, sim_adapter__index_of(self, index, end_before)};
     if (position.index != 0) {

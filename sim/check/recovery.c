@@ -111,7 +111,7 @@ static void check_promises_kept(struct sim_checker *checker, uint32_t id,
                          "node %u restarted in term %" PRIu64
                          ", but others had relied on it in term %" PRIu64 ".",
                          id, found.term, promised.term);
-    } else if (found.term < sim_log_tree_position(checker->tree, tip).term) {
+    } else if (checker__is_behind_log(checker, tip, found.term)) {
         checker__violate(checker, SIM_CHECK_TERM_FORGOTTEN, id, SIM_NONE,
                          "node %u restarted in term %" PRIu64
                          ", but its log %s.",

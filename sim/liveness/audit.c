@@ -215,6 +215,8 @@ static void pass_deadline(struct sim_audit *audit,
         (check->max_attempts > 0 && audit->attempt_us > audit->began_us)) {
         audit->began_us = cluster->now_us;
         set_deadline(audit, check);
+    } else if (check->excuse != NULL && check->excuse(audit)) {
+        go_on(audit);
     } else {
         fail(audit, check);
     }

@@ -61,7 +61,10 @@ struct sim_audit {
     uint32_t reader;    /* The client that reads it. */
     enum sim_probe_request probe_request; /* The pending "last request". */
 
-    uint32_t spare_voter;  /* The voter that is removed and added again. */
+    uint32_t spare_voter; /* The voter that is removed and added again. */
+    /* The changes that the library does not make, which are so not tested. */
+    bool lacks_demotion, lacks_return;
+    bool doubts_changes;   /* The last one was put off until its deadline. */
     uint32_t burst_leader; /* The leader when `burst_took_us` was measured. */
     /* The best time for a burst of commands after the faults, to compare with
      * that after a restart of all nodes; 0 if too quick to be suspect. */

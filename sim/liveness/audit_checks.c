@@ -436,14 +436,46 @@ static enum liveness_state is_changed(struct sim_audit *audit)
     return has_converged(audit, false) ? CHECK_PASSED : CHECK_WAITS;
 }
 
-/* Passes also for a refusal, because a Raft may have no learners, and new
- * voters are learners first. */
+static void note_lacking_change(struct sim_audit *audit)
+{
+    if (audit->change.kind == SIM_ACTION_ADD) {
+        audit->lacks_return = true;
+    } else { /* The verdict says elsewhere that a Raft has no learners. */
+        const struct sim_traits *traits = &audit->cluster->traits;
+        audit->lacks_demotion = !traits->lacks_learners && !traits->hides_role;
+    }
+}
+
+/* Passes also for a refusal, because a Raft may have no learners, demote no
+ * voter, or take no removed server back. */
 static enum liveness_state is_changed_or_refused(struct sim_audit *audit)
 {
     bool is_refused = sim_operator_count(audit->op).refused > audit->refusals;
-    return is_refused && !promises(audit, SIM_PROMISES_CATCH_UP)
-               ? CHECK_PASSED
-               : is_changed(audit);
+    if (is_refused && !promises(audit, SIM_PROMISES_CATCH_UP)) {
+        note_lacking_change(audit);
+        return CHECK_PASSED;
+    }
+    return is_changed(audit);
+}
+
+/* A library may put such a change off for ever, in place of refusing it. The
+ * removal that follows shows whether it still makes other changes. */
+static bool is_never_accepted(struct sim_audit *audit)
+{
+    if (promises(audit, SIM_PROMISES_CATCH_UP) || audit->attempts != 1 ||
+        sim_operator_was_accepted(audit->op, audit->mark) ||
+        !has_converged(audit, false)) {
+        return false;
+    }
+    sim_operator_drop(audit->op, false);
+    note_lacking_change(audit);
+    audit->doubts_changes = audit->change.kind == SIM_ACTION_ADD;
+    return true;
+}
+
+static bool needs_second_removal(struct sim_audit *audit)
+{
+    return audit->doubts_changes && can_change(audit);
 }
 
 /* --- the pace ------------------------------------------------------------- */
@@ -594,7 +626,7 @@ const struct liveness_check audit__checks[] = {
      .attempt = write_before_read, .state = reads_what_was_written,
      .violation = SIM_CHECK_LEASES_DO_NOT_WORK, .timeouts = 100},
     {"make a voter a learner", .applies = can_change, .attempt = demote,
-     .state = is_changed_or_refused,
+     .state = is_changed_or_refused, .excuse = is_never_accepted,
      .violation = SIM_CHECK_CHANGE_DOES_NOT_WORK,
      .symptom = SIM_SYMPTOM_MEMBERS, .outlasts_leader = true},
     {"remove a member", .applies = has_subject, .attempt = remove_subject,
@@ -602,6 +634,10 @@ const struct liveness_check audit__checks[] = {
      .symptom = SIM_SYMPTOM_MEMBERS, .outlasts_leader = true},
     {"add a voter and bring it up to date", .applies = can_add_subject,
      .attempt = add_subject, .state = is_changed_or_refused,
+     .excuse = is_never_accepted, .violation = SIM_CHECK_CHANGE_DOES_NOT_WORK,
+     .symptom = SIM_SYMPTOM_MEMBERS, .outlasts_leader = true},
+    {"add a voter, nor remove another member", .applies = needs_second_removal,
+     .attempt = remove_subject, .state = is_changed,
      .violation = SIM_CHECK_CHANGE_DOES_NOT_WORK,
      .symptom = SIM_SYMPTOM_MEMBERS, .outlasts_leader = true},
     {0},

@@ -22,6 +22,8 @@ struct liveness_check {
     enum liveness_state (*state)(struct sim_audit *audit);
     /* Runs instead of a failure after `max_attempts` in vain. May be NULL. */
     void (*give_up)(struct sim_audit *audit);
+    /* Returns whether the Raft is excused at the deadline. May be NULL. */
+    bool (*excuse)(struct sim_audit *audit);
     /* Returns the member that alone keeps the check from passing, because it
      * lacks committed entries, or SIM_NONE. May be NULL. */
     uint32_t (*find_straggler)(const struct sim_audit *audit);

@@ -51,6 +51,19 @@ static bool may_believe_in_leader(const struct rule_step *s)
                         0) != 0;
 }
 
+/* A candidate with a majority leads, although it may show that only when its
+ * write is durable. */
+static bool has_won_unseen(const struct rule_step *s)
+{
+    if (s->before->role != SIM_CANDIDATE) {
+        return false;
+    }
+    struct sim_set votes = sim_rec_votes(s->rec, s->record, NULL);
+    const struct sim_configuration *members =
+        sim_rec_members_of(s->rec, s->record);
+    return members != NULL && sim_configuration_is_quorum(members, &votes);
+}
+
 /* Returns whether the node may ignore a candidate, because it leads or hears a
  * leader (dissertation, 4.2.3), or may have made a promise for leases. */
 static bool may_ignore_candidates(const struct rule_step *s)
@@ -59,7 +72,7 @@ static bool may_ignore_candidates(const struct rule_step *s)
     bool never = options != NULL && !options->check_quorum &&
                  (s->machine->type->features & SIM_FEATURE_CHECK_QUORUM) != 0;
     return !never && (options == NULL || options->lease_reads ||
-                      may_believe_in_leader(s));
+                      may_believe_in_leader(s) || has_won_unseen(s));
 }
 
 /* Returns whether the message makes the node adopt its newer term. A pre-vote

@@ -179,6 +179,15 @@ void sim_simulation_remark(struct sim_simulation *simulation,
                         sim_seconds(simulation->vacancy.late_from_us).text,
                         sim_seconds(simulation->vacancy.late_until_us).text);
     }
+    const struct sim_result *result = &simulation->result;
+    if (result->lacks_demotion || result->lacks_return) {
+        sim_remarks_add(
+            remarks, SIM_REMARK_NOT_CHECKED, "/expect/keeps_promises",
+            "not tested, because the leader did not take the request: %s%s%s",
+            result->lacks_demotion ? "making a voter a learner" : "",
+            result->lacks_demotion && result->lacks_return ? ", and " : "",
+            result->lacks_return ? "adding a removed server again" : "");
+    }
     const char *gap = sim_client_programs_gap(simulation->cluster);
     if (simulation->ended && gap != NULL) {
         sim_remarks_add(remarks, SIM_REMARK_NOT_HEARD, "/duration", "%s", gap);

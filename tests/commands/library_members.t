@@ -60,6 +60,39 @@ Changes of members and transfers of leadership, through sim/library.h.
   asked: 1 from L to V
   AS EXPECTED
 
+## A change that a library never makes is not tested, but one that makes none fails
+
+  $ replacement; sed -i 's/"faults": \[/"expect": {"keeps_promises": true}, &/' s.json
+  $ refuses() { echo "s/^    struct change one =/if ($1) return $2; &/"; }
+  $ gap() { play s.json --details | unwrap | pick -o 'take the request: [a-z ,]*(learner|again)|did not [a-z ,]*(member|date)|AS EXPECTED'; }
+  $ demotes='asked->old_role == SIM_VOTER \&\& asked->role == SIM_LEARNER'
+  $ for answer in 0 SIM_UNSUPPORTED; do build "$(refuses "$demotes" $answer)"; gap; done
+  take the request: making a voter a learner
+  AS EXPECTED
+  take the request: making a voter a learner
+  AS EXPECTED
+  $ echo '{"duration": "1s", "clients": 1, "expect": {"keeps_promises": true}}' >s.json
+  $ for answer in 0 SIM_UNSUPPORTED; do build "$(refuses 'asked->old_role == SIM_NON_MEMBER' $answer)"; gap; done
+  take the request: adding a removed server again
+  AS EXPECTED
+  take the request: adding a removed server again
+  AS EXPECTED
+  $ build "$(refuses 1 0)"; gap
+  did not remove a member
+  [1]
+  $ build "$(refuses 'raft_now(node)->change_index > 0' 0); $(assumes SIM_ASSUMES_NO_LEARNERS)"; gap
+  did not add a voter, nor remove another member
+  [1]
+
+## A sole voter that has not shown its election yet may ignore a removed server
+
+  $ build ''; outcome test/churn-members --seed 128
+  AS EXPECTED (--node ./my.so)
+  $ build 's/^        raft->state == LEADER ||/        raft->state != FOLLOWER ||/; s/^           raft->roles.of\[from\] != VOTER;/           true;/'
+  $ play test/churn --seeds 1..10 | pick -o 'higher_term_wins' | sort -u
+  higher_term_wins
+  [1]
+
 ## Members survive crashes, truncations and snapshots
 
   $ build ''

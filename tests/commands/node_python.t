@@ -253,6 +253,15 @@ A follower stores its log, but not its term.
   "check":"durable_before_acknowledged.term_forgotten"
   [1]
 
+A new log may begin with an entry of term 1, as after a bootstrap. That excuses no lost term.
+
+  $ first='s/^        self.log = self.storage.log$/&\n        if not self.log:\n            self.log.append([1, None])\n            self.storage.save(0, None, 0, self.log)/'
+  $ changed "$first"; node=./mine.py run crash.json | pick -o '^AS EXPECTED'
+  AS EXPECTED
+  $ changed "$first; s/json.dumps(\[term, vote/json.dumps([0, None/"; check crash.json
+  "check":"durable_before_acknowledged.term_forgotten"
+  [1]
+
 ## A vote that is carried into a later term does not hide the votes before it (all)
 
   $ changed 's/^ *reply = {"term.*/&; self.term += self.me == 2/'

@@ -71,6 +71,27 @@ static void add_late_campaigns(struct sim_text *text,
     }
 }
 
+static void add_refused_change(struct sim_text *text,
+                               const struct test_verdict *verdict, size_t kind,
+                               const char *change)
+{
+    uint64_t count = test_sum(verdict->counts[kind]);
+    if (count > 0) {
+        sim_text_add(text, "%sNot tested in %s: %s, which the leader refused.",
+                     text->size > 0 ? " " : "", sim_count(count, "run").text,
+                     change);
+    }
+}
+
+static void add_refused_changes(struct sim_text *text,
+                                const struct test_verdict *verdict)
+{
+    add_refused_change(text, verdict, RUN_COUNT_NO_DEMOTION,
+                       "making a voter a learner");
+    add_refused_change(text, verdict, RUN_COUNT_NO_RETURN,
+                       "adding a removed server again");
+}
+
 static void add_set_options(struct sim_text *text,
                             const struct test_verdict *verdict)
 {
@@ -131,6 +152,8 @@ struct strvec test_caveats(const struct test_verdict *verdict,
     add_unparsed_reads(&text, verdict);
     flush_caveat(&caveats, &text);
     add_missed_points(&text, verdict);
+    flush_caveat(&caveats, &text);
+    add_refused_changes(&text, verdict);
     flush_caveat(&caveats, &text);
     add_late_campaigns(&text, verdict);
     flush_caveat(&caveats, &text);
@@ -356,6 +379,8 @@ void test_print_scope_briefly(const struct test_verdict *verdict, FILE *out)
     print_advice(verdict, out);
 
     struct sim_text text = {0};
+    add_refused_changes(&text, verdict);
+    test_print_paragraph(&text, 0, out);
     add_late_campaigns(&text, verdict);
     test_print_paragraph(&text, 0, out);
     add_unparsed_reads(&text, verdict);
