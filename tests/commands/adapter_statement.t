@@ -300,7 +300,7 @@ A follower that does not take the commit index is at fault itself.
 ## A library in C++ that queues its messages, in a shared object of its own (all)
 
   $ command -v c++ >/dev/null || exit 80
-  $ slow
+  $ slow; unless_sanitized
   $ cp ../tests/nodes/queued/* . && scenario >s.json
   $ c++ -std=c++17 -g -shared -fPIC election.cpp -o libelection.so
   $ CC_OF_CASE=c++ build -std=c++17 -g node.cpp ./libelection.so

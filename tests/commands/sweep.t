@@ -258,7 +258,7 @@ The seeds or the time end it, whichever comes first.
 
 The limit of memory is one of address space, in KiB.
 
-  $ program w 'ulimit -v >limit'
+  $ unless_sanitized; program w 'ulimit -v >limit'
   $ for size in 512MiB 2GB; do sweep good.json --seeds 1..1 --max-memory $size --command ./w >/dev/null; cat limit; done
   524288
   1953125

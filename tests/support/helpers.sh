@@ -118,8 +118,8 @@ has_worked() { # PID
     awk '{ exit $14 + $15 < 10 }' "/proc/$1/stat"
 }
 
-# Leaves a case out under sanitizers, which need more address space than a limit
-# would leave them.
+# Leaves a case out under sanitizers. They need more address space than a limit would
+# leave them, and a program in C that has their runtime cannot load C++ that throws.
 unless_sanitized() {
     [ -z "${SANITIZES-}" ] || exit 80
 }

@@ -116,6 +116,7 @@ const struct sim_node_type *program_type(const char *word, struct strvec argv)
 {
     struct program *program = sim_calloc(1, sizeof *program);
     *program = (struct program){.type = program__functions,
+                                .earlier = program__latest,
                                 .traits = program__traits,
                                 .node_option = sim_strdup(word),
                                 .argv = argv,

@@ -57,6 +57,7 @@ struct program_smoke_run {
 /* The node type of a program. */
 struct program {
     struct sim_node_type type;
+    struct program *earlier;   /* Each stays until the process ends. */
     struct sim_program traits; /* Declared abilities, and extra callbacks. */
     char name[SIM_NODE_NAME_MAX + 1];
     char *node_option; /* The value of --node. */
