@@ -23,7 +23,7 @@
   old: Node 2 counts votes of an older term (8 runs)
   PASSED: 50 runs; 1 old cause ended 16% of the runs (--node old/my.so)
   $ show r.json "r['verdict'], r['against']['runs'], {f['against']['runs'] for f in r['findings']}"
-  passed 0 {'identical'}
+  passed 8 {'identical'}
   $ check new/my.so --against old/my.so --stop-after 1 | brief
   It counts as new: both builds take the same steps until the guilty one, and the other build gets that right
   FAILED: 1 cause in 1 run; * topics not reached (glob)
@@ -51,13 +51,13 @@
   $ sweep same/my.so --against old/my.so | brief
   PASSED: 50 runs; 1 old cause ended 26% of the runs
   $ sweep same/my.so --against good/my.so --json r.json | brief
-  It counts as new: the other build has not failed in this way, neither in the same runs nor with further seeds
+  It counts as new: the other build has not failed in this way in 50 runs
   FAILED: 13 of 50 runs
   [3]
   $ show r.json "r['verdict'], r['exit_code'], r['failed'] > 0"
   failed 3 True
   $ sweep same/my.so --against good/my.so --seeds 1..100000 --stop-after 1 | brief
-  It counts as new: the other build has not failed in this way, neither in the same runs nor with further seeds
+  It counts as new: the other build has not failed in this way in * runs (glob)
   FAILED: 8 of 25 runs
   [3]
   $ sweep same/my.so --against old/my.so --seeds 1..120 --stop-after 1 | brief
@@ -79,15 +79,102 @@
   PASSED: 45 runs; 1 old cause ended 6% of the runs
   PASSED: 45 runs; 1 old cause ended 6% of the runs
   $ both sweep new
-  It counts as new: the other build has not failed in this way, neither in the same runs nor with further seeds
+  It counts as new: the other build has not failed in this way in * runs (glob)
   FAILED: 24 of 50 runs; 1 old cause ended 6% of the runs
-  It counts as new: the other build has not failed in this way, neither in the same runs nor with further seeds
+  It counts as new: the other build has not failed in this way in * runs (glob)
   FAILED: 24 of 50 runs; 1 old cause ended 6% of the runs
   [1]
   $ sweep old/my.so --shard 1/2 --json 1.json >out; sweep old/my.so --against old/my.so --shard 2/2 --json 2.json >out
   raftsim: warning: --against names the build under test, so each failure counts as old
   $ refused raftsim merge 1.json 2.json
   raftsim: 2.json: it had another --against than the other reports; give all shards the same
+
+## A cause that the other build has only in other scenarios is old, and a new one is decided at once (all)
+
+The old build fails only with one node, and the new one also with more. A second assertion is new.
+
+  $ in_campaign() { echo "s/^    raft->role = CANDIDATE;/&\n    bool is_fine = $1;\n    assert(is_fine);/"; }
+  $ build old "$(in_campaign 'raft->config.n_servers > 1')"
+  $ build same "$(in_campaign 'raft->config.n_servers > 1 \&\& rand() % 90 > 0')"
+  $ build often "$(in_campaign 'raft->config.n_servers > 1 \&\& rand() % 9 > 0')"
+  $ check often/my.so --against old/my.so --runs 2 --json r.json | brief | sed 's/;.*//'
+  UNDECIDED: 2 runs
+  [1]
+  $ show r.json "{f['standing'] for f in r['findings']}, r['against']['further_runs'] > 500"
+  {'old'} True
+  $ for i in 1 2; do check same/my.so --against old/my.so --shard $i/2 --json $i.json >out; done
+  $ raftsim merge 1.json 2.json | brief | sed 's/;.*//'
+  PASSED: 45 runs
+  $ build new "$jitter; $(asserts 'message->term < 2')"
+  $ check new/my.so --against old/my.so --stop-after 1 | brief | sed 's/;.*//'
+  It counts as new: the other build has not failed in this way in 1001 runs
+  FAILED: 1 cause in 1 run
+  [3]
+
+## A second place that breaks a rule in the same way is new, also after a change of timing (all)
+
+  $ grant_to() {
+  >   echo "s/static void on_request_vote/static void $1(struct raft *raft, uint32_t id)\n{\n    raft->voted_for = id;\n}\n&/
+  >     s/struct raft_message reply = {.type = VOTE};/&\n    if (candidate == $2 \&\& request->term == raft->term \&\& is_up_to_date(raft, request))\n        $1(raft, $2);/"
+  > }
+  $ build old "$(grant_to favour_two 2)"; build same "$jitter; $(grant_to favour_two 2)"
+  $ build new "$jitter; $(grant_to favour_two 2); $(grant_to favour_three 3)"
+  $ sweep same/my.so --against old/my.so --json r.json | brief | sed 's/;.*//'
+  PASSED: 50 runs
+  $ show r.json "any(f['against'].get('alike') for f in r['findings'])"
+  True
+  $ sweep new/my.so --against old/my.so --seeds 1..30 | pick -o 'function favour_[a-z]*|^FAILED'
+  function favour_three
+  FAILED
+  [1]
+
+## A newly broken rule is the failure, and not the old violation after it (all)
+
+  $ late='s/raft->voted_for == 0 ||/raft->term > 20 || &/'
+  $ deaf='s/^    if (message->term > raft->term) {/    if (message->term > raft->term \&\& message->type != APPENDED) {/'
+  $ build old "$late"; build new "$late; $deaf"
+  $ titles() { pick -o '^(UNSAFE|deviates): [A-Za-z0-9 ]*[a-z]|^FAILED' | sed 's/Node ./Node N/'; }
+  $ check new/my.so --against old/my.so --runs 12 | tee out | titles; $(sed -n 's/^Next: //p' out) | pick -o 'Guilty step: .*' | sed 's/Node ./Node N/'
+  deviates: Node N ignores a higher term
+  FAILED
+  Guilty step: Node N ignores a higher term
+  [1]
+
+If no run has only that breach, a run is cut at it.
+
+  $ sweep new/my.so --against old/my.so --seeds 2..2 --rules --json r.json | tee out | titles; raftsim merge r.json | titles
+  deviates: Node N ignores a higher term
+  FAILED
+  deviates: Node N ignores a higher term
+  FAILED
+  [1]
+  $ show r.json "[(f['check'], f.get('witness'), f.get('standing')) for f in r['findings']]"
+  [('higher_term_wins', True, None), ('one_vote_per_term.second_vote_in_term', None, 'new_rule')]
+  $ raftsim explain $(sed -n 's/^ *Saved in //p' out | head -n 1) --node new/my.so | pick -o 'ignores a higher term|votes a second time' | sort -u
+  ignores a higher term
+  [1]
+
+The key for that passes over other rules, and an unknown name is not checked.
+
+  $ only() { raftsim run test/churn --portable --seed 4 --rules --set only_rule=$1 --node new/my.so | unwrap | pick -o 'breaks the rule [a-z_]*|names no rule|AS EXPECTED' | sort -u; }
+  $ only higher_term_wins; only one_vote; only one_voet
+  breaks the rule higher_term_wins
+  AS EXPECTED
+  AS EXPECTED
+  names no rule
+
+## A pass says that an old defect is gone (all)
+
+  $ build old "$old_votes; $(asserts 'message->term < 4 || from != 3')"; build new "$jitter; $old_votes"
+  $ sweep new/my.so --against old/my.so | unwrap | pick -o 'Fixed, as far as was seen: Node . fails an assertion|PASSED' | sed 's/Node ./Node N/'
+  Fixed, as far as was seen: Node N fails an assertion
+  PASSED
+
+## Only the other build has a sanitizer (all)
+
+  $ unless_sanitized; build plain "$half_wins"; build checked "$half_wins" -fsanitize=address
+  $ sweep plain/my.so --against checked/my.so --seeds 1..20 | brief | sed 's/;.*//'
+  PASSED: 20 runs
 
 ## A new breach is found behind an old one that fails the same check (all)
 

@@ -114,7 +114,7 @@ Each service names the default branch in its own way.
   PROJECT/my_node.py is not a relative path
   $ base complete true 'python3 my_node.py'
   the commit complete has no file python3 my_node.py
-  $ base complete true server.json
+  $ base complete 'touch server.json' server.json
   server.json is not an adapter, a Python file or a folder
   $ base complete "make -C $PWD" my_node.py
   the build names PROJECT; use relative paths

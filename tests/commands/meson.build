@@ -34,6 +34,10 @@ if libdw.found() and host_machine.cpu_family() == 'x86_64' and not sanitizes
     suite: ['commands', 'slower'],
     timeout: 600,
   )
+  test('against', python, args: [files('test_against.py'), raftsim],
+    suite: ['commands', 'slower'],
+    timeout: 600,
+  )
 endif
 
 # The correct Raft with threads passes five seeds of each topic, and the swarms.

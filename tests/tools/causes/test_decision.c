@@ -124,8 +124,10 @@ static struct run_spec draw_failure(struct world *world)
     spec.examined.is_done = below(world, 60) > 0;
     if (world->mode == WITH_OTHER_BUILD) {
         uint32_t draw = below(world, 30);
-        spec.examined.comparison =
-            draw % 2 == 0 ? COMPARISON_IDENTICAL : COMPARISON_DIFFERENT;
+        bool is_old = world->is_old[spec.harm][spec.place];
+        spec.examined.comparison = draw % 2 == 0 && is_old
+                                       ? COMPARISON_IDENTICAL
+                                       : COMPARISON_DIFFERENT;
         spec.examined.comparison =
             draw == 0 ? COMPARISON_CAUSED : spec.examined.comparison;
         spec.examined.is_only_here = below(world, 4) > 0;

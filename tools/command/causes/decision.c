@@ -26,11 +26,9 @@ bool decision_has_old_cause(const struct findings *findings,
     bool is_old = finding->other.is_found;
     for (size_t i = 0; i < findings->count && !is_old; i++) {
         const struct finding *other = &findings->items[i];
-        is_old =
-            (other->other.is_found ||
-             other->example.run.examined.comparison == COMPARISON_IDENTICAL) &&
-            finding_is_same_harm(other, finding) &&
-            identity_compare(&other->identity, &finding->identity) == 0;
+        is_old = other->other.is_found &&
+                 finding_is_same_harm(other, finding) &&
+                 identity_compare(&other->identity, &finding->identity) == 0;
     }
     return is_old;
 }

@@ -50,6 +50,8 @@ static void take_run(struct plan *self, const struct plan_batch *batch,
     witness.runs[origin->topic] = 0; /* Its origin counts that run. */
     witness.example.position = origin->position;
     witness.example.file = self->items->path;
+    failed_run_set(&witness.example.run.repro_command,
+                   sim_strdup(origin->run.repro_command));
     finding_note_broken_rules(&witness);
     findings_add(run->found, witness);
 }

@@ -269,8 +269,13 @@ static struct examined compare(const struct failed_run *failure,
     const struct failed_run *run;
     for (size_t i = 0; (run = outcome_failure_at(other, i)) != NULL; i++) {
         if (fingerprint != 0 && failed_run_fingerprint(run) == fingerprint) {
+            /* Two crashes in one step need not have one cause. */
+            const struct identity here = identity_of(failure);
+            const struct identity there = identity_of(run);
             return (struct examined){.is_done = true,
-                                     .comparison = COMPARISON_IDENTICAL};
+                                     .comparison = COMPARISON_IDENTICAL,
+                                     .is_alike =
+                                         identity_compare(&here, &there) == 0};
         }
         if (identity_signature(run) == identity_signature(failure)) {
             result.is_only_here = false;
