@@ -170,6 +170,13 @@ The key for that passes over other rules, and an unknown name is not checked.
   Fixed, as far as was seen: Node N fails an assertion
   PASSED
 
+What --allow waives is not counted in this build, and so is never called fixed.
+
+  $ both="$old_votes; $(asserts 'message->term != 3 || from != 3 || message->type != REQUEST_VOTE')"
+  $ build before "$both"; build after "$both; $jitter"
+  $ raftsim test --runs 120 --no-shrink --allow died --node after/my.so --against before/my.so 2>/dev/null | pick -o 'Fixed|PASSED'
+  PASSED
+
 ## Only the other build has a sanitizer (all)
 
   $ unless_sanitized; build plain "$half_wins"; build checked "$half_wins" -fsanitize=address
@@ -260,3 +267,12 @@ Here, the attack that does the harm continues a run, and so is not a shipped sce
   also miss what was met before, /expect/during/0/leader_within
   FAILED
   [1]
+
+## A sweep that stops early knows what the other build misses in its later seeds (all)
+
+  $ any_log='s/is_up_to_date(raft, request))/true)/'
+  $ build old "$any_log; $jitter"; build new "$any_log"
+  $ scenario '"duration": "6s", "clients": 2, "nemeses": [{"every": "300ms", "isolate": "leader", "for": "400ms", "from": "1s"}],
+  >   "expect": {"during": [{"until": "1s", "leader_within": "270ms"}]}' | sed 's/"duration": "1s", //' >s.json
+  $ raftsim sweep s.json --seeds 1..200 -q --stop-after 1 --node new/my.so --against old/my.so 2>&1 | pick -o '^(PASSED|FAILED)'
+  PASSED

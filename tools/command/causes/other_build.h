@@ -15,7 +15,7 @@
  */
 struct other_tally {
     uint64_t signature, runs;
-    char *title; /* Owned; NULL for a breach without harm. */
+    char *title; /* Owned; NULL if it is waived or does no harm. */
 };
 
 /* All zero means that there is no other build. */

@@ -189,7 +189,8 @@ static bool is_only_there(const struct logged_runs *runs, uint64_t seed,
     return true;
 }
 
-void reference__take_same_run(const struct logged_runs *runs,
+void reference__take_same_run(const struct reference *reference,
+                              const struct logged_runs *runs,
                               const struct outcome *outcome,
                               struct other_build *other)
 {
@@ -201,10 +202,11 @@ void reference__take_same_run(const struct logged_runs *runs,
         uint64_t signature = identity_signature(failure);
         if (is_only_there(runs, outcome->seed, signature)) {
             struct finding finding = finding_of_run(failure, "", 0, 1);
+            bool can_be_fixed =
+                finding.result != TEST_DEVIATES &&
+                !failure_is_allowed(&failure->id, reference->allow);
             other_build_count(other, signature, 1,
-                              finding.result != TEST_DEVIATES
-                                  ? finding_title(&finding)
-                                  : NULL);
+                              can_be_fixed ? finding_title(&finding) : NULL);
             finding_free(&finding);
         }
     }
@@ -213,10 +215,10 @@ void reference__take_same_run(const struct logged_runs *runs,
 static void take_failure(struct search *search,
                          const struct failed_run *failure)
 {
-    /* Some further seed is bound to miss a deadline. That does not excuse a
-     * miss which came before the goal's violation. */
+    /* Some further seed of the goal's scenario is bound to miss a deadline.
+     * That does not excuse a miss which came before the goal's violation. */
     note_breaches(&search->findings->other, failure,
-                  search->goal == NULL ||
+                  search->part != OWN_SCENARIO ||
                       search->goal->id.type == FAILURE_EXPECTATION);
     for (size_t i = 0; i < search->findings->count; i++) {
         struct finding *finding = &search->findings->items[i];
@@ -243,6 +245,7 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
         }
         if (search->part == SAME_RUNS) {
             reference__take_same_run(
+                search->reference,
                 &search->reference->log[search->logged[batch->item]], outcome,
                 other);
         } else {
@@ -359,10 +362,12 @@ static bool search_for(struct search *search, struct finding *finding)
     uint64_t n_runs = program_is_type(search->tracer->type)
                           ? FURTHER_RUNS_OF_PROGRAM
                           : FURTHER_RUNS;
-    /* Such a cause would fail even if the other build had it somewhere. */
-    bool needs_runs =
-        !is_explained(search, finding) &&
-        !decision_has_risen(search->findings, search->topics, finding);
+    /* Such a cause would fail even if the other build had it somewhere. A shard
+     * cannot know that, because it has only a part of the rate. */
+    bool has_risen =
+        !search->reference->is_shard &&
+        decision_has_risen(search->findings, search->topics, finding);
+    bool needs_runs = !is_explained(search, finding) && !has_risen;
     bool good = !needs_runs ||
                 run_scenario_of(search, finding, (struct seeds){1, n_runs});
     if (good && needs_runs && !is_explained(search, finding) &&
@@ -388,15 +393,16 @@ static struct finding *next_open(const struct search *search)
     return next;
 }
 
-/* Searches until a finding is new. The others then cannot change the verdict,
- * unless another shard shows that one to be old. */
+/* Searches until a finding is new and fails. The others then cannot change the
+ * verdict, unless another shard shows that one to be old. */
 static bool search_open_findings(struct search *search)
 {
     for (struct finding *finding; (finding = next_open(search)) != NULL;) {
         if (!search_for(search, finding)) {
             return false;
         }
-        if (!is_explained(search, finding) && !search->reference->is_shard) {
+        if (!is_explained(search, finding) &&
+            finding->result != TEST_UNDECIDED && !search->reference->is_shard) {
             break;
         }
     }

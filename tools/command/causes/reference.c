@@ -223,7 +223,8 @@ void reference_note_run(struct reference *reference, struct findings *findings,
         SIM_PUSH(runs->failures, runs->n_failures, runs->capacity, failure);
     }
     if (outcome->other != NULL) {
-        reference__take_same_run(runs, outcome->other, &findings->other);
+        reference__take_same_run(reference, runs, outcome->other,
+                                 &findings->other);
     }
 }
 

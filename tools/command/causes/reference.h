@@ -83,7 +83,8 @@ void reference_clear(struct reference *reference);
 
 /* These are the parts for another build (other_search.c). The first takes its
  * outcome of one of these `runs`. */
-void reference__take_same_run(const struct logged_runs *runs,
+void reference__take_same_run(const struct reference *reference,
+                              const struct logged_runs *runs,
                               const struct outcome *outcome,
                               struct other_build *other);
 bool reference__search_other(struct reference *reference,

@@ -287,7 +287,8 @@ static struct plan_item item_of(const struct tracer *self,
     return item;
 }
 
-/* Those are the seeds of all shards. With --time, nobody knows how far the
+/* Those are the seeds of all shards. A sweep that may end early takes three
+ * times the runs that it has made, as a test does. Nobody knows how far the
  * other shards have got, so each counts as this one. */
 static struct plan_items wider_search(const struct tracer *self,
                                       uint64_t least_runs)
@@ -298,7 +299,7 @@ static struct plan_items wider_search(const struct tracer *self,
     if (options->plan.time_us > 0 || options->stop_after > 0) {
         uint64_t runs =
             sweep_report_runs(tracer->report) * tracer->report->shards.count;
-        uint64_t more = sim_max(runs, least_runs) / options->n_scenarios;
+        uint64_t more = sim_max(3 * runs, least_runs) / options->n_scenarios;
         seeds.last = seeds.first + sim_min(more, seeds.last - seeds.first);
     }
 
