@@ -186,6 +186,12 @@ def check_nodes(at: Installed) -> None:
         scenario = at.find("scenarios/first-election.json")
         at.run("raftsim", "run", str(scenario), "--node", adapter.stem)
 
+    # Users copy this folder into their module, so it has to be whole.
+    source = pathlib.Path(__file__).parents[2] / "tools/nodes/go/hashicorp"
+    copy = at.find("share/raftsim/tools/nodes/go/hashicorp")
+    at.expect(str(copy), sorted(file.name for file in source.glob("*.go")),
+              sorted(file.name for file in copy.glob("*.go")))
+
 
 def check_manual(at: Installed) -> None:
     """Checks that `raftsim help` shows each page of the manual, and that each topic has a

@@ -31,6 +31,7 @@ OTHER_FILES = (
     # Users run or copy these.
     "tools/ci/build-base", "tools/cluster/*", "tools/nodes/example/*.[ch]",
     "tools/nodes/python/example/*.py", "tools/nodes/template.py",
+    "tools/nodes/go/hashicorp/*.go",
     "tests/nodes/tick_raft.[ch]",
     # The manual leaves some topics to these pages, but not to the sources behind them.
     "raft/README.md", "tools/README.md", "tools/nodes/README.md",
