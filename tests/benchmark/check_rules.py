@@ -103,7 +103,7 @@ CASES = {
             "workload": {"rate": "60/s", "timeout": "50ms", "operations": {"read": 1}},
             "faults": [
                 {"at": "0s", "expire_timer": 1},
-                *after_election(crash=[3, 4, 5]),
+                {"at": "200ms", "crash": [3, 4, 5]},
             ],
         },
     ),

@@ -35,6 +35,7 @@ static const struct exemption {
     {"compose", "The command replaces such a file by a scenario."},
     {"continue_after", "It is for a Raft with a known defect."},
     {"continue_at", "It is for a Raft with a known defect."},
+    {"only_rule", "It is for a Raft with a known defect."},
     {"machine_version", "It is for the files of older versions."},
     {"workload.full_size", "It is for the few runs of `test` about size."},
     {"workload.stop_after", "It is for the few runs of `test` about size."},
