@@ -10,6 +10,7 @@
 #include "sim/configuration.h"
 #include "sim/model/log_tree.h"
 #include "sim/model/phrases.h"
+#include "sim/record/index.h"
 #include "sim/rules/internal.h"
 
 static bool raises_commit(const struct rule_step *s)

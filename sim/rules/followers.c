@@ -7,6 +7,7 @@
 #include "sim/base/text.h"
 #include "sim/check/evidence.h"
 #include "sim/node.h"
+#include "sim/record/index.h"
 #include "sim/rules/internal.h"
 
 static bool is_asked_for_vote(const struct rule_step *s)

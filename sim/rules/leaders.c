@@ -8,6 +8,7 @@
 #include "sim/check/evidence.h"
 #include "sim/configuration.h"
 #include "sim/model/log_tree.h"
+#include "sim/record/index.h"
 #include "sim/rules/internal.h"
 
 /* Returns whether a leader with known settings gets this input in the step. */

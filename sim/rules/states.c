@@ -15,6 +15,7 @@
 #include "sim/model/log_tree.h"
 #include "sim/model/phrases.h"
 #include "sim/node.h"
+#include "sim/record/index.h"
 #include "sim/rules/internal.h"
 
 static uint64_t log_length(const struct sim_recorder *rec, sim_tip tip)

@@ -6,6 +6,7 @@
 #include "sim/check/evidence.h"
 #include "sim/configuration.h"
 #include "sim/node.h"
+#include "sim/record/index.h"
 #include "sim/rules/internal.h"
 
 /* --- terms --------------------------------------------------------------- */

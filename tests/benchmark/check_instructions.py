@@ -186,7 +186,8 @@ def main():
     if not good:
         print(
             "If that is meant to be so, record it:\n"
-            f"    tests/benchmark/check_instructions.py {os.path.relpath(measure)} {build} --update"
+            f"    tests/benchmark/check_instructions.py {os.path.relpath(measure)} "
+            f"{build} --update"
         )
     return 0 if good else 1
 

@@ -147,7 +147,8 @@ def check(program: str, name: str) -> list[str]:
             command.append(build(case.edits, pathlib.Path(folder)))
         told_short, short = count(command, case, SHORT_S)
         told, long = count(command, case, LONG_S)
-    print(f"{name}: {short['measured']:.0f} instructions a step, then {long['measured']:.0f}")
+    before, after = short["measured"], long["measured"]
+    print(f"{name}: {before:.0f} instructions a step, then {after:.0f}")
 
     problems = [
         f"{name}: {function} takes {short.get(function, 0):.0f}, then {cost:.0f}"

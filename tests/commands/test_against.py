@@ -53,7 +53,8 @@ def build(raftsim: str, folder: pathlib.Path, sites: list[Site], jitter: int) ->
     subprocess.run([raftsim, "init"], cwd=folder, check=True, capture_output=True)
     functions = "".join(
         f"static void {site.name}(struct raft *raft)\n{{\n"
-        f"    bool is_fine = raft->config.n_servers != {site.size} || rand() % {site.odds};\n"
+        f"    bool is_fine = raft->config.n_servers != {site.size} ||\n"
+        f"        rand() % {site.odds};\n"
         "    assert(is_fine);\n}\n"
         for site in sites
     )
@@ -70,7 +71,8 @@ def build(raftsim: str, folder: pathlib.Path, sites: list[Site], jitter: int) ->
 
 
 def report_of(folder: pathlib.Path, name: str, command: list[str]) -> Any:
-    subprocess.run([*command, "--json", name], cwd=folder, check=False, capture_output=True)
+    command = [*command, "--json", name]
+    subprocess.run(command, cwd=folder, check=False, capture_output=True)
     return json.loads((folder / name).read_text())
 
 
@@ -90,7 +92,8 @@ def check_world(raftsim: str, seed: int) -> tuple[str, list[str]]:
             scenario = {"nodes": size, "duration": "400ms"}
             (folder / f"{size}.json").write_text(json.dumps(scenario))
 
-        sweep = [raftsim, "sweep", *(f"{size}.json" for size in SIZES), "-j1", "--portable"]
+        scenarios = [f"{size}.json" for size in SIZES]
+        sweep = [raftsim, "sweep", *scenarios, "-j1", "--portable"]
         sweep += ["--node", "commit/my.so", "--against", "parent/my.so"]
         # A batch has 25 seeds, so these are in two.
         sweep += ["--seeds", f"{26 - SEEDS // 2}..{25 + SEEDS // 2}"]
@@ -104,7 +107,8 @@ def check_world(raftsim: str, seed: int) -> tuple[str, list[str]]:
         added = sites_with(report, {"new", "open", "old"}) & {"added"}
         new = sites_with(report, {"new", "new_rule", "risen"})
         if new != added or report["verdict"] != ("failed" if added else "passed"):
-            problems.append(f"world {seed}, {way}: {report['verdict']}, with {new} as new")
+            verdict = report["verdict"]
+            problems.append(f"world {seed}, {way}: {verdict}, with {new} as new")
     return whole["verdict"], problems
 
 

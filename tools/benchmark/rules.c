@@ -16,6 +16,7 @@
 #include "sim/record/recorder.h"
 #include "sim/rules/rules.h"
 #include "sim/run/records.h"
+#include "sim/scenario/scenario.h"
 #include "sim/simulation.h"
 #include "tools/benchmark/meter.h"
 

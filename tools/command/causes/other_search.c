@@ -11,6 +11,7 @@
 
 #include "sim/base/bisect.h"
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "tools/command/causes/decision.h"
 #include "tools/command/causes/other_build.h"
 #include "tools/command/causes/reference.h"

@@ -77,9 +77,9 @@ read_small(const struct variable *variable, uint8_t *into)
 
 /* A large variable may have a guard page, as the stack of a coroutine does. */
 static bool read_large(const struct variable *variable, size_t from,
-                       size_t until, uint8_t *into)
+                       size_t until, void *into)
 {
-    const struct iovec to = {into + from, until - from};
+    const struct iovec to = {(uint8_t *)into + from, until - from};
     const struct iovec source = {(void *)(variable->bytes + from),
                                  until - from};
     return process_vm_readv(getpid(), &to, 1, &source, 1, 0) ==
