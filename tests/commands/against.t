@@ -24,7 +24,7 @@
   PASSED: 50 runs; 1 old cause ended 16% of the runs (--node old/my.so)
   $ show r.json "r['verdict'], r['against']['runs'], {f['against']['runs'] for f in r['findings']}"
   passed 8 {'identical'}
-  $ check new/my.so --against old/my.so --stop-after 1 | brief
+  $ check new/my.so --against old/my.so --runs 3000 --stop-after 1 | brief
   It counts as new: both builds take the same steps until the guilty one, and the other build gets that right
   FAILED: 1 cause in 1 run; * topics not reached (glob)
   [1]
@@ -106,7 +106,7 @@ The old build fails only with one node, and the new one also with more. A second
   $ raftsim merge 1.json 2.json | brief | sed 's/;.*//'
   PASSED: 45 runs
   $ build new "$jitter; $(asserts 'message->term < 2')"
-  $ check new/my.so --against old/my.so --stop-after 1 | brief | sed 's/;.*//'
+  $ check new/my.so --against old/my.so --runs 3000 --stop-after 1 | brief | sed 's/;.*//'
   It counts as new: the other build has not failed in this way in 1001 runs
   FAILED: 1 cause in 1 run
   [3]

@@ -56,14 +56,16 @@ static void add_slices(struct plan_items *list, const struct test *test,
     free(schedule.slices);
 }
 
-/* That is the same test with more runs, and without shards. */
+/* That is the same test with more runs, and without shards. A test that may end
+ * early counts the runs that it has made, and each other shard as this one. */
 static struct plan_items wider_search(const struct tracer *self,
                                       uint64_t least_runs)
 {
     const struct test *test = ((const struct test_tracer *)self)->test;
-    uint64_t runs = test->budget.runs > 0 ? test->budget.runs
-                                          : test_verdict_runs(&test->verdict) *
-                                                test->budget.shards;
+    uint64_t runs =
+        test->budget.runs > 0 && test->stop_after == 0
+            ? test->budget.runs
+            : test_verdict_runs(&test->verdict) * test->budget.shards;
     runs = WIDER_FACTOR * sim_min(runs, UINT32_MAX);
     const struct test_budget budget = {sim_max(runs, least_runs),
                                        test->budget.first_seed, 1, 1};
