@@ -459,6 +459,9 @@ bool reference__search_other(struct reference *reference,
         is_settled |=
             finding->may_be_old &&
             finding->example.run.examined.comparison == COMPARISON_CAUSED;
+        /* That is from an earlier pause of the search. */
+        is_settled |= finding->fails && finding->other.is_searched &&
+                      !reference->is_shard;
     }
     if (runs_differ && !is_settled &&
         !(run_same_runs(&search) && search_open_findings(&search))) {
