@@ -109,7 +109,10 @@ void known_add_standing(struct sim_text *text, const struct finding *finding)
         break;
     case STANDING_KNOWN:
     case STANDING_OLD:
+        break;
     case STANDING_OPEN:
+        sim_text_add(text, "%sIts comparison did not end, so it may be old.",
+                     text->size > 0 ? " " : "");
         break;
     case STANDING_UNCONFIRMED:
         sim_text_add(text,
