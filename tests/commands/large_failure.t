@@ -1,5 +1,13 @@
 Saved failures are read back, however long the run was.
 
+## The file of a long run has its first fault, and its last step
+
+  $ echo '{"duration": "40s", "faults": [{"at": "1s", "crash": 2, "for": "1s"}], "expect": {"elections_at_least": 9}}' >long.json
+  $ raftsim run long.json --failures f >out
+  [1]
+  $ python3 -c 'import json; f = json.load(open("f/long-1.json")); print(f["steps"] > 25000, f["faults"][0][:23], f["last_steps"][-1][:5])'
+  True [   1.000000] -- crash: [  40
+
 ## A failure of more than 8 MiB is replayed and explained (all)
 
   $ slow

@@ -269,17 +269,29 @@ static void repeat_hang(const struct tracer *tracer, struct finding *finding,
     program_announce_hang(0);
 }
 
+static bool is_too_long(const struct tracer *tracer,
+                        const struct finding *finding, bool is_first)
+{
+    const struct failed_run *run = &finding->example.run;
+    if (tracer->max_steps == 0) {
+        return false;
+    }
+    /* An examination has looked for the line already. */
+    return is_first
+               ? run->examined.is_done && run->steps > RUNNER_MAX_RECORDED_STEPS
+               : run->steps > tracer->max_steps;
+}
+
 bool tracer_save(const struct tracer *tracer, struct finding *const *findings,
                  size_t count, const char *folder)
 {
     struct reruns reruns = reruns_new(tracer);
     for (size_t i = 0; i < count; i++) {
         struct finding *finding = findings[i];
-        bool is_too_long = i > 0 && tracer->max_steps > 0 &&
-                           finding->example.run.steps > tracer->max_steps;
         if (failure_is_hung_program(&finding->id)) {
             repeat_hang(tracer, finding, folder);
-        } else if (!failure_is_hang(&finding->id) && !is_too_long) {
+        } else if (!failure_is_hang(&finding->id) &&
+                   !is_too_long(tracer, finding, i == 0)) {
             add_rerun(&reruns, &finding->example, folder,
                       needs_diagnosis(tracer, finding));
         }

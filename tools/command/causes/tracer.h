@@ -25,8 +25,8 @@ struct tracer {
     /* Called several times a second. It may be NULL. */
     void (*on_tick)(const struct tracer *self, const char *activity);
     /* Unless this is 0, a longer run is saved without being repeated, and so
-     * without a recording and a line. The first of a list is always repeated.
-     */
+     * without a recording and a line. The first of a list is repeated
+     * unless it is very long and was examined. */
     uint64_t max_steps;
     /* Returns the runs of all shards, and more if the command has them: at
      * least `least_runs`. The list and its paths are to be freed. */

@@ -36,6 +36,10 @@
 /* How many of the steps that led to a failure are saved. */
 #define TRACE_STEPS 40u
 
+/* Only so many steps are put into words, which takes longer than making them.
+ * Some steps have no line. */
+#define WORDED_STEPS 20000u
+
 #ifdef __clang__
 #define COMPILER "clang " __clang_version__
 #else
@@ -307,10 +311,11 @@ static struct root_cause record_rerun(const struct sim_scenario *scenario,
     rerun.recording = recording;
     rerun.trace = &tail->base;
     rerun.trace_format = SIM_TRACE_STORY;
-    rerun.trace_from_step = 0;
+    rerun.trace_from_step = first->steps - sim_min(first->steps, WORDED_STEPS);
     rerun.explain = root_cause_is_affordable(scenario, first);
     rerun.max_steps = sim_min(rerun.max_steps, first->steps + 1000);
     struct sim_simulation *simulation = sim_simulation_new(scenario, &rerun);
+    sim_simulation_trace_all_events(simulation);
     /* The requests after a run matter only if something was broken there. */
     bool broken = first->violated || first->verdict == SIM_VERDICT_CONTRACT;
     program_follow(rerun.node_type, simulation);

@@ -482,6 +482,14 @@ bool test_explain_findings(struct test *test)
     return good;
 }
 
+static bool needs_drawing(const struct test *test,
+                          const struct finding *finding)
+{
+    bool takes_long = finding->example.run.steps > RUNNER_MAX_RECORDED_STEPS;
+    return is_saved_cause(test, finding) && !failure_is_hang(&finding->id) &&
+           !(test->no_shrink && takes_long);
+}
+
 void test_shrink_and_draw(struct test *test)
 {
     struct finding *findings = test->verdict.findings.items;
@@ -489,8 +497,7 @@ void test_shrink_and_draw(struct test *test)
     shrink_all(test);
     for (size_t i = 0; i < test->verdict.findings.count && test->pages != NULL;
          i++) {
-        if (is_saved_cause(test, &findings[i]) &&
-            !failure_is_hang(&findings[i].id)) {
+        if (needs_drawing(test, &findings[i])) {
             announce_hang(&findings[i]);
             draw(test, &findings[i].example);
             program_announce_hang(0);
