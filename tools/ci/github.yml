@@ -10,7 +10,7 @@ env:
   RAFT_BUILD: cc -g -shared -fPIC -I/usr/include/raftsim adapter.c raft.c -o mine.so
   # The value of --node: the relative path of an adapter, a Go folder or my_node.py.
   RAFT_NODE: ./mine.so
-  # 1000 runs suit an adapter in C. Go and Python are slower: begin with "required".
+  # 1000 runs suit an adapter. A Go folder or Python is slower: begin with "required".
   RAFT_RUNS: "1000"
 jobs:
   raftsim:
@@ -36,7 +36,8 @@ jobs:
           old=$(/usr/share/raftsim/tools/ci/build-base "$BASE" "$RAFT_BUILD" "$RAFT_NODE")
           sh -ec "$RAFT_BUILD"
           raftsim test --node "$RAFT_NODE" ${old:+--against "$old"} --runs "$RAFT_RUNS" \
-            --start-from git --json test.json --junit junit.xml --html raftsim-report
+            --stop-after 1 --no-shrink --start-from git \
+            --json test.json --junit junit.xml --html raftsim-report
       - uses: actions/upload-artifact@v6.0.0
         if: always()
         with:

@@ -8,7 +8,7 @@ raftsim:
     RAFT_BUILD: cc -g -shared -fPIC -I/usr/include/raftsim adapter.c raft.c -o mine.so
     # The value of --node: the relative path of an adapter, a Go folder or my_node.py.
     RAFT_NODE: ./mine.so
-    # 1000 runs suit an adapter in C. Go and Python are slower: begin with "required".
+    # 1000 runs suit an adapter. A Go folder or Python is slower: begin with "required".
     RAFT_RUNS: "1000"
     GIT_DEPTH: "0"
   # A branch with an open merge request is tested only as that request.
@@ -34,7 +34,8 @@ raftsim:
     - old=$(/usr/share/raftsim/tools/ci/build-base "$base" "$RAFT_BUILD" "$RAFT_NODE")
     - sh -ec "$RAFT_BUILD"
     - raftsim test --node "$RAFT_NODE" ${old:+--against "$old"} --runs "$RAFT_RUNS"
-      --start-from git --json test.json --junit junit.xml --html raftsim-report
+      --stop-after 1 --no-shrink --start-from git
+      --json test.json --junit junit.xml --html raftsim-report
   artifacts:
     when: always
     paths: [test.json, junit.xml, raftsim-report, raftsim-failures]
