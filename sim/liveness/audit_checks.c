@@ -473,6 +473,24 @@ static bool is_never_accepted(struct sim_audit *audit)
     return true;
 }
 
+/* A library that takes no removed server back still has to add a new one. This
+ * chooses such a server, and returns whether there is one. */
+static bool needs_newcomer(struct sim_audit *audit)
+{
+    const struct sim_cluster *cluster = audit->cluster;
+    if (!audit->lacks_return || cluster->traits.hides_role) {
+        return false;
+    }
+    SIM_SET_FOR_EACH (node, &audit->reliable) {
+        if (sim_operator_is_newcomer(audit->op, node) &&
+            sim_cluster_runs(cluster, node)) {
+            audit->spare_voter = node;
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool needs_second_removal(struct sim_audit *audit)
 {
     return audit->doubts_changes && can_change(audit);
@@ -635,6 +653,10 @@ const struct liveness_check audit__checks[] = {
     {"add a voter and bring it up to date", .applies = can_add_subject,
      .attempt = add_subject, .state = is_changed_or_refused,
      .excuse = is_never_accepted, .violation = SIM_CHECK_CHANGE_DOES_NOT_WORK,
+     .symptom = SIM_SYMPTOM_MEMBERS, .outlasts_leader = true},
+    {"add a voter that has never been a member", .applies = needs_newcomer,
+     .attempt = add_subject, .state = is_changed,
+     .violation = SIM_CHECK_CHANGE_DOES_NOT_WORK,
      .symptom = SIM_SYMPTOM_MEMBERS, .outlasts_leader = true},
     {"add a voter, nor remove another member", .applies = needs_second_removal,
      .attempt = remove_subject, .state = is_changed,

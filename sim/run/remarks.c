@@ -183,7 +183,7 @@ void sim_simulation_remark(struct sim_simulation *simulation,
     if (result->lacks_demotion || result->lacks_return) {
         sim_remarks_add(
             remarks, SIM_REMARK_NOT_CHECKED, "/expect/keeps_promises",
-            "not tested, because the leader did not take the request: %s%s%s",
+            "the leader did not take the request: %s%s%s",
             result->lacks_demotion ? "making a voter a learner" : "",
             result->lacks_demotion && result->lacks_return ? ", and " : "",
             result->lacks_return ? "adding a removed server again" : "");

@@ -84,6 +84,20 @@ Changes of members and transfers of leadership, through sim/library.h.
   did not add a voter, nor remove another member
   [1]
 
+A library that takes no removed server back still has to add a new one, and to make it a voter.
+
+  $ echo '{"nodes": 4, "members": [1, 2, 3], "duration": "1s", "clients": 1, "expect": {"keeps_promises": true}}' >s.json
+  $ build "$(refuses 'asked->old_role == SIM_NON_MEMBER \&\& asked->server < 4' SIM_UNSUPPORTED)"; gap
+  take the request: adding a removed server again
+  AS EXPECTED
+  $ for answer in 0 SIM_UNSUPPORTED; do build "$(refuses 'asked->old_role == SIM_NON_MEMBER' $answer)"; gap; done
+  did not add a voter that has never been a member
+  did not add a voter that has never been a member
+  [1]
+  $ build "$(refuses 'asked->role == SIM_VOTER' SIM_UNSUPPORTED)"; gap
+  did not add a voter that has never been a member
+  [1]
+
 ## A sole voter that has not shown its election yet may ignore a removed server
 
   $ build ''; outcome test/churn-members --seed 128
