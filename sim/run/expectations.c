@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/numbers.h"
 #include "sim/base/remarks.h"
 #include "sim/base/text.h"
 #include "sim/check/checker.h"
@@ -144,20 +145,51 @@ static void add_rest(struct sim_text *text,
                              "may be lost or late");
 }
 
+static uint64_t count_stopped_steps(const struct sim_simulation *simulation)
+{
+    return simulation->cluster->counts.stopped_steps;
+}
+
 static void add_rules(struct sim_text *text,
                       const struct sim_simulation *simulation)
 {
     const char *only_rule = simulation->scenario->only_rule;
+    uint64_t n_stopped = count_stopped_steps(simulation);
     sim_text_add(text, "%s was %s in %s",
                  only_rule != NULL ? only_rule : "no rule",
                  only_rule != NULL ? "kept" : "broken",
-                 sim_count(simulation->result.steps, "step").text);
+                 sim_count(simulation->result.steps -
+                               sim_min(n_stopped, simulation->result.steps),
+                           "step")
+                     .text);
+}
+
+/* Says what a met "keeps_rules" has left out. */
+static void remark_rules_left_out(const struct sim_simulation *simulation,
+                                  struct sim_remarks *remarks)
+{
+    const char *only_rule = simulation->scenario->only_rule;
+    uint64_t n_stopped = count_stopped_steps(simulation);
+    if (only_rule != NULL) {
+        sim_remarks_add(remarks, SIM_REMARK_NOT_CHECKED, "/expect/keeps_rules",
+                        "\"only_rule\" leaves out all rules but %s", only_rule);
+    } else if (n_stopped > 0) {
+        sim_remarks_add(remarks, SIM_REMARK_NOT_CHECKED, "/expect/keeps_rules",
+                        "a node stopped in the middle of %s; the other steps "
+                        "keep the rules",
+                        sim_count(n_stopped, "step").text);
+    }
 }
 
 static void add_promises(struct sim_text *text,
                          const struct sim_simulation *simulation)
 {
-    sim_text_put(text, "the requests after the run worked");
+    const struct sim_result *result = &simulation->result;
+    bool has_refused = result->lacks_demotion || result->lacks_return;
+    sim_text_put(text,
+                 has_refused
+                     ? "the requests that the leader took after the run worked"
+                     : "the requests after the run worked");
     if (!simulation->audit.is_whole) {
         sim_text_put(text, "; those that need all nodes were left out");
     }
@@ -326,6 +358,9 @@ void simulation__remark_unchecked(const struct sim_simulation *simulation,
     }
     sim_expectations_clear(&list);
 
+    if (simulation->scenario->expect.keeps_rules) {
+        remark_rules_left_out(simulation, remarks);
+    }
     if (simulation->is_history_undecided) {
         sim_remarks_add(
             remarks, SIM_REMARK_NOT_CHECKED, "linearizability",

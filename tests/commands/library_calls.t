@@ -109,6 +109,18 @@ So it is if the acknowledgement waits for another save, but not if the node stop
   $ build "$stops; $ignores"; sweep test/failed-saves 10
   PASSED
 
+## The result says that the rules were not checked in the step of a stop
+
+  $ build "$stops"; failing '"saves": "20%"'
+  $ play s.json -q | pick -o 'keeps_rules: not checked, because a node stopped'
+  keeps_rules: not checked, because a node stopped
+  $ raftsim sweep s.json --seeds 1..3 -j1 --rules --node ./my.so 2>&1 | unwrap | pick -o 'keeps_rules was not checked in 3 runs|PASSED'
+  keeps_rules was not checked in 3 runs
+  PASSED
+  $ failing '"saves": "0%"'; play s.json -q | grep -c keeps_rules
+  0
+  [1]
+
 ## A node may stop directly after any save, send or apply (all)
 
   $ build 's/^    sim_adapter_\(save_entry\|save_vote\|send\|apply\)(.*;$/& if (sim_adapter_allocation_fails(node)) sim_adapter_stop(node, "memory");/'
