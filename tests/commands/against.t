@@ -163,6 +163,15 @@ The key for that passes over other rules, and an unknown name is not checked.
   AS EXPECTED
   names no rule
 
+A pass says that the key has left the other rules out. A test would take the ended runs for harmless, so it refuses the key.
+
+  $ raftsim sweep test/churn --portable --seeds 4..4 --rules --set only_rule=one_vote --node new/my.so 2>&1 | unwrap | pick -o 'leaves out all rules but [a-z_]*|PASSED'
+  leaves out all rules but one_vote
+  PASSED
+  $ raftsim test --runs 1 --set only_rule=one_vote --node new/my.so 2>&1 | unwrap | pick -o 'a test does not take it'
+  a test does not take it
+  [2]
+
 ## A pass says that an old defect is gone (all)
 
   $ build old "$old_votes; $(asserts 'message->term < 4 || from != 3')"; build new "$jitter; $old_votes"
@@ -265,6 +274,21 @@ Here, the attack that does the harm continues a run, and so is not a shipped sce
   [1]
   $ mixed new/my.so --against old/my.so | unwrap | pick -o 'also miss what was met before, [a-z0-9/_]*|FAILED'
   also miss what was met before, /expect/during/0/leader_within
+  FAILED
+  [1]
+
+## Each missed expectation is compared by itself (all)
+
+  $ late() { echo "s|rand() % timeout_us|(raft->term == 0 ? $1 : $2) + &|"; }
+  $ build first "$(late 500000 0)"; build second "$(late 0 900000)"; build both "$(late 500000 900000)"
+  $ echo '{"duration": "5s", "faults": [{"at": "2s", "crash": "leader"}], "expect": {"during": [
+  >   {"until": "1s", "leader_within": "400ms"}, {"from": "2s", "new_leader_within": "800ms"}]}}' >s.json
+  $ pair() { raftsim sweep s.json --seeds 1..15 -j1 --node $1/my.so --against $2/my.so 2>&1 | pick -o '^(Fixed|PASSED|FAILED)'; }
+  $ pair first both; pair second both
+  PASSED
+  PASSED
+  $ pair both first; pair second first
+  FAILED
   FAILED
   [1]
 

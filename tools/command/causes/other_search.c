@@ -88,7 +88,8 @@ static bool may_show(const struct search *search,
         decision_has_old_cause(search->findings, finding)) {
         return false;
     }
-    if (identity_signature(failure) == finding->other.signature) {
+    if (identity_signature(failure) == finding->other.signature ||
+        failed_run_shares_misses(&finding->example.run, failure)) {
         return true;
     }
     const struct identity identity = identity_of(failure);
@@ -135,7 +136,9 @@ static void match(const struct failed_run *failure, struct finding *finding)
         here.parts[IDENTITY_STATEMENT][0] = '\0';
         there.parts[IDENTITY_STATEMENT][0] = '\0';
     }
-    finding->other.is_found = identity_compare(&here, &there) == 0;
+    finding->other.is_found =
+        identity_compare(&here, &there) == 0 ||
+        failed_run_shares_misses(&finding->example.run, failure);
     if (identity_is_alike(&here, &there)) {
         finding->nearest = there;
     }
@@ -203,7 +206,10 @@ void reference__take_same_run(const struct reference *reference,
         uint64_t signature = identity_signature(failure);
         if (is_only_there(runs, outcome->seed, signature)) {
             struct finding finding = finding_of_run(failure, "", 0, 1);
+            /* This build may miss the same expectations together with others.
+             */
             bool can_be_fixed =
+                failure->id.type != FAILURE_EXPECTATION &&
                 finding.result != TEST_DEVIATES &&
                 !failure_is_allowed(&failure->id, reference->allow);
             other_build_count(other, signature, 1,
