@@ -68,6 +68,34 @@
   FAILED: 46 of 50 runs; 1 old cause ended 8% of the runs
   [3]
 
+## A trace that runs out of time leaves a failure without a line, and excuses nothing (long)
+
+This library waits for ever in a worker that looks for the guilty line.
+
+  $ cat >waits.c <<'END'
+  > #include <fcntl.h>
+  > #include <string.h>
+  > #include <unistd.h>
+  > __attribute__((constructor)) static void wait_if_traced(int argc, char **argv) {
+  >     while (argc-- > 0) if (!strcmp(argv[argc], "--diagnose")) for (;; usleep(5000)) close(creat("jump", 0600));
+  > }
+  > END
+  $ any_log='s/is_up_to_date(raft, request))/true)/'
+  $ build quick "$any_log"; build slow "$any_log; $jitter" ../waits.c
+  $ outcome() { with_jumping_clock raftsim test -j1 --runs 3 --no-shrink --node "$@" 2>&1 | pick -o '^(UNSAFE|FAILED|UNDECIDED|PASSED)|my_raft.c:' | uniq; }
+  $ outcome quick/my.so
+  UNSAFE
+  my_raft.c:
+  FAILED
+  [1]
+  $ outcome slow/my.so
+  UNSAFE
+  FAILED
+  [1]
+  $ outcome slow/my.so --against quick/my.so | tail -n 1
+  UNDECIDED
+  [1]
+
 ## Shards give the verdict of one test or sweep (all)
 
   $ build old "$old_votes"; build same "$old_votes; $jitter"; build new "$old_votes; $jitter; $half_wins"
