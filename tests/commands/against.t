@@ -68,6 +68,34 @@
   FAILED: 46 of 50 runs; 1 old cause ended 8% of the runs
   [3]
 
+## A stall of an old kind with another exchange is new only if it is frequent (all)
+
+`sulks ODDS STATEMENT` lets node 2 take no part in elections, in one of so many runs.
+
+  $ sulks() {
+  >   echo "s/^    memset(raft->servers, 0.*/& raft->log[0].size = config->me == 2 \&\& rand() % $1 == 0;/
+  >     s/^        campaign(raft);/if (!raft->log[0].size) &/
+  >     s/^    struct raft_message reply = {.type = VOTE};/& if (raft->log[0].size) { $2; return; }/"
+  > }
+  $ build rejects "$(sulks 125 'send_to(raft, candidate, reply)')"; build good ''
+  $ build silent "$(sulks 125 '')"; build often "$(sulks 5 '')"
+  $ echo '{"nodes": 2, "duration": "500ms", "clients": 1, "expect": {"progress_within": "3s"}}' >s.json
+  $ pair() {
+  >   raftsim sweep s.json --seeds 1..$3 -j1 --node $1/my.so --against $2/my.so 2>&1 | unwrap |
+  >     pick -o 'It counts as new: the other|An old stall can hide|PASSED|FAILED'
+  > }
+  $ pair silent rejects 300
+  An old stall can hide
+  PASSED
+  $ pair often rejects 20
+  It counts as new: the other
+  FAILED
+  [1]
+  $ pair silent good 300
+  It counts as new: the other
+  FAILED
+  [1]
+
 ## A trace that runs out of time leaves a failure without a line, and excuses nothing (long)
 
 This library waits for ever in a worker that looks for the guilty line.

@@ -158,6 +158,13 @@ bool decision_has_risen(const struct findings *findings,
     return rates_chance_of_share(&rates) < MIN_CHANCE_OF_PAIRS;
 }
 
+bool decision_is_beyond_chance(uint64_t hits, uint64_t runs)
+{
+    const struct rates_stratum rates = {
+        .old_runs = runs, .new_hits = hits, .new_runs = runs};
+    return rates_chance_of_share(&rates) < MIN_CHANCE_OF_PAIRS;
+}
+
 bool decision_is_gone(const struct findings *findings,
                       const struct other_tally *tally)
 {
@@ -166,10 +173,7 @@ bool decision_is_gone(const struct findings *findings,
             return false;
         }
     }
-    const struct rates_stratum reversed = {.old_runs = findings->other.runs,
-                                           .new_hits = tally->runs,
-                                           .new_runs = findings->other.runs};
-    return rates_chance_of_share(&reversed) < MIN_CHANCE_OF_PAIRS;
+    return decision_is_beyond_chance(tally->runs, findings->other.runs);
 }
 
 /* A rate can only take an acceptance back. */

@@ -76,7 +76,11 @@ bool decision_has_risen(const struct findings *findings,
                         const struct topic_list *topics,
                         const struct finding *finding);
 
-/* Returns whether it is the other way round, and no run of this build has that
+/* Returns whether so many of one build's runs, against none of as many of
+ * another's, are beyond chance. */
+bool decision_is_beyond_chance(uint64_t hits, uint64_t runs);
+
+/* Returns whether the tally is beyond chance, and no run of this build has its
  * signature. */
 bool decision_is_gone(const struct findings *findings,
                       const struct other_tally *tally);

@@ -115,6 +115,13 @@ static bool belongs_under(const struct finding *finding,
         return finding_shown_result(finding) == shown &&
                finding_is_same_harm(first, finding);
     }
+    /* These would get the same line. */
+    if (first->standing == STANDING_OLD && finding->standing == STANDING_OLD &&
+        identity_is_symptom(&first->identity) &&
+        identity_is_symptom(&finding->identity) &&
+        finding_is_same_harm(first, finding)) {
+        return true;
+    }
     /* An old cause that fails only for a new rule would distract from that. */
     if (finding->standing == STANDING_NEW_RULE &&
         (first->standing == STANDING_NEW || first->is_behind_old) &&

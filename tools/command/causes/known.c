@@ -262,6 +262,7 @@ struct strvec known_notes(const struct findings *findings)
     struct strvec renamed = {0};
     struct strvec untraced = {0};
     struct strvec missed = {0};
+    bool has_other_stall = false;
     for (size_t i = 0; i < findings->count; i++) {
         const struct finding *finding = &findings->items[i];
         for (size_t k = 0; !finding->may_be_old && !finding->is_behind_old &&
@@ -278,6 +279,10 @@ struct strvec known_notes(const struct findings *findings)
             finding->example.run.examined.comparison != COMPARISON_IDENTICAL) {
             add_once(&untraced, finding->id.what);
         }
+        has_other_stall |=
+            finding->standing == STANDING_OLD &&
+            failure_is_stall(&finding->id) &&
+            finding->example.run.examined.comparison != COMPARISON_IDENTICAL;
         add_excused_misses(&missed, finding);
         if (is_renamed(finding)) {
             add_once(&renamed, finding->identity.parts[IDENTITY_FUNCTION]);
@@ -292,6 +297,10 @@ struct strvec known_notes(const struct findings *findings)
         strvec_add(&notes,
                    "One hang or stop cannot be told from another, so only the "
                    "rate of the old one could show a new one.");
+    }
+    if (has_other_stall) {
+        strvec_add(&notes,
+                   "An old stall can hide a rare new one of the same kind.");
     }
     add_list_note(&notes, "Runs with old causes have missed ", &missed, ".");
     add_list_note(&notes, "Runs went on after old violations of ", &survived,

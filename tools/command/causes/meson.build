@@ -14,6 +14,7 @@ command_sources += files(
   'other_search.c',
   'reference.c',
   'report.c',
+  'stall_kind.c',
   'tracer.c',
   'witness.c',
 )

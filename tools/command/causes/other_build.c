@@ -119,4 +119,5 @@ void other_build_clear(struct other_build *other)
     }
     free(other->tallies);
     strvec_free(&other->broken_rules);
+    strvec_free(&other->stall_kinds);
 }

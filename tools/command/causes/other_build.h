@@ -26,6 +26,8 @@ struct other_build {
     struct other_tally *tallies; /* Ordered by signature. */
     size_t n_tallies, capacity;
     struct strvec broken_rules; /* Sorted. */
+    struct strvec
+        stall_kinds; /* See stall_kind.h. Reports do not have these. */
 };
 
 /* Adds runs to a tally. `title` may be NULL, and is copied. */

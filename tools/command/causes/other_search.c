@@ -15,6 +15,7 @@
 #include "tools/command/causes/decision.h"
 #include "tools/command/causes/other_build.h"
 #include "tools/command/causes/reference.h"
+#include "tools/command/causes/stall_kind.h"
 #include "tools/command/cli/progress_bar.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failed_run.h"
@@ -164,9 +165,10 @@ static bool is_explained(const struct search *search,
 
 /* --- the other build's runs ----------------------------------------------- */
 
-static void note_breaches(struct other_build *other,
-                          const struct failed_run *failure, bool counts_misses)
+static void note_failure(struct other_build *other,
+                         const struct failed_run *failure, bool counts_misses)
 {
+    stall_kind_note(other, failure);
     struct strvec rules = failed_run_breaches(failure);
     for (size_t i = 0; i < rules.count; i++) {
         if ((counts_misses || !failure_is_own_miss(rules.items[i])) &&
@@ -202,7 +204,7 @@ void reference__take_same_run(const struct reference *reference,
     other->runs++;
     for (size_t i = 0; (failure = outcome_failure_at(outcome, i)) != NULL;
          i++) {
-        note_breaches(other, failure, true);
+        note_failure(other, failure, true);
         uint64_t signature = identity_signature(failure);
         if (is_only_there(runs, outcome->seed, signature)) {
             struct finding finding = finding_of_run(failure, "", 0, 1);
@@ -224,9 +226,9 @@ static void take_failure(struct search *search,
 {
     /* Some further seed of the goal's scenario is bound to miss a deadline.
      * That does not excuse a miss which came before the goal's violation. */
-    note_breaches(&search->findings->other, failure,
-                  search->part != OWN_SCENARIO ||
-                      search->goal->id.type == FAILURE_EXPECTATION);
+    note_failure(&search->findings->other, failure,
+                 search->part != OWN_SCENARIO ||
+                     search->goal->id.type == FAILURE_EXPECTATION);
     for (size_t i = 0; i < search->findings->count; i++) {
         struct finding *finding = &search->findings->items[i];
         if (failure->examined.is_done && may_show(search, failure, finding)) {
@@ -364,6 +366,23 @@ static bool run_wider_search(struct search *search, const struct finding *goal,
 
 /* --- all findings --------------------------------------------------------- */
 
+/* Accepts a stall whose kind is old, unless it is frequent in its scenario.
+ * `rate` keeps the result, so that it is measured once. Returns false if that
+ * was cut short. */
+static bool weigh_stall(struct search *search, struct finding *finding,
+                        uint64_t n_runs, enum stall_rate *rate)
+{
+    if (*rate != STALL_RATE_UNKNOWN ||
+        decision_has_old_cause(search->findings, finding) ||
+        !stall_kind_is_old(&search->findings->other, finding)) {
+        return true;
+    }
+    *rate =
+        stall_kind_measure(search->reference, search->tracer, finding, n_runs);
+    finding->other.is_found = *rate == STALL_RATE_RARE;
+    return *rate != STALL_RATE_UNKNOWN;
+}
+
 static bool search_for(struct search *search, struct finding *finding)
 {
     uint64_t n_runs = program_is_type(search->tracer->type)
@@ -374,12 +393,16 @@ static bool search_for(struct search *search, struct finding *finding)
     bool has_risen =
         !search->reference->is_shard &&
         decision_has_risen(search->findings, search->topics, finding);
-    bool needs_runs = !is_explained(search, finding) && !has_risen;
-    bool good = !needs_runs ||
-                run_scenario_of(search, finding, (struct seeds){1, n_runs});
-    if (good && needs_runs && !is_explained(search, finding) &&
-        !search->has_searched_widely) {
-        good = run_wider_search(search, finding, n_runs);
+    bool good = true;
+    if (!is_explained(search, finding) && !has_risen) {
+        enum stall_rate rate = STALL_RATE_UNKNOWN;
+        good = run_scenario_of(search, finding, (struct seeds){1, n_runs}) &&
+               weigh_stall(search, finding, n_runs, &rate);
+        if (good && !is_explained(search, finding) &&
+            !search->has_searched_widely) {
+            good = run_wider_search(search, finding, n_runs) &&
+                   weigh_stall(search, finding, n_runs, &rate);
+        }
     }
     finding->other.is_searched = good;
     return good;
