@@ -228,6 +228,17 @@ static bool is_cut_short(const struct sim_expect_tracker *tracker,
            violation->time_us <= tracker->ended_us;
 }
 
+/* Marks the misses that a longer run might have made good in time. */
+static void mark_early_misses(struct sim_expect_tracker *tracker,
+                              uint64_t now_us)
+{
+    for (uint32_t i = tracker->n_missed_by_end; i < tracker->n_missed; i++) {
+        struct missed *missed = &tracker->missed[i];
+        missed->miss.is_cut_short =
+            missed->late.kind != LATE_NOT && missed->late.due_us >= now_us;
+    }
+}
+
 /* Notes the windows whose end the run did not reach. */
 static void check_cut_short(struct sim_expect_tracker *tracker, uint64_t now_us)
 {
@@ -259,6 +270,7 @@ uint32_t sim_expect_finish(struct sim_expect_tracker *tracker, uint64_t now_us,
     sim_expect_advance(tracker, now_us, sample);
     if (!tracker->ended) {
         sim_expect_end(tracker, now_us, sample, false);
+        mark_early_misses(tracker, now_us);
         check_cut_short(tracker, now_us);
     }
     if (is_cut_short(tracker, violation)) {

@@ -158,7 +158,8 @@ static void read_misses(const cJSON *unmet, struct failed_run *failure)
     struct sim_text missed = {0};
     JSON_FOR_EACH (item, unmet) {
         const char *pointer = json_text_or_empty(item, "pointer");
-        if (failure_is_own_miss(pointer)) {
+        if (failure_is_own_miss(pointer) &&
+            !cJSON_IsTrue(json_member(item, "cut_short"))) {
             sim_text_add(&missed, "%s ", pointer);
         }
     }

@@ -53,6 +53,9 @@ void result_json_put_unmet(struct sim_json_writer *json, const char *name,
         sim_json_open_object(json, NULL);
         sim_json_put_text(json, "pointer", result->unmet[i].pointer);
         sim_json_put_text(json, "text", result->unmet[i].text);
+        if (result->unmet_kinds[i] == SIM_UNMET_CUT_SHORT) {
+            sim_json_put_bool(json, "cut_short", true);
+        }
         if (outcome->obstacles[i][0] != '\0') {
             sim_json_put_text(json, "in_the_way", outcome->obstacles[i]);
         }

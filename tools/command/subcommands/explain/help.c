@@ -90,7 +90,8 @@ static const struct help_line json_output[] = {
     {"run_steps, run_time_us", "how long the run was: \"steps\" and "
                                "\"virtual_time_us\" of 'raftsim run --json'"},
     {"property", "what the violated property promises, or null"},
-    {"unmet", "each item can have \"in_the_way\": what was in the way"},
+    {"unmet", "each item can have \"in_the_way\": what was in the way; and "
+              "\"cut_short\" if the run ended before it was due"},
     {"in_the_way", "the same for a cluster that makes no progress"},
     {"traced", "whether a way back was found; if not, \"steps\" has at most "
                "the step of the violation"},
