@@ -99,6 +99,10 @@ static const char *why_no_promises(const struct sim_simulation *simulation)
         return "a file is corrupted, which leaves out the requests after the "
                "run";
     }
+    if (!simulation->audit.is_finished &&
+        cluster->step >= simulation->options.max_steps) {
+        return "the limit on steps ended the requests after the run";
+    }
     return simulation->audit.is_finished
                ? NULL
                : "the requests after the run were cut short: the cluster was "

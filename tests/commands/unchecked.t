@@ -24,6 +24,13 @@ What was asked for is evaluated, or the result names it. test_accounts.py draws 
   $ raftsim sweep s.json --portable --seeds 1..2 2>&1 | pick 'elections_at_most'
   s.json: /expect/elections_at_most was not checked in 2 runs, because --portable drops it
 
+## A limit that ends the requests after the run is named
+
+  $ scenario '"expect": {"keeps_promises": true}' >s.json
+  $ steps=$(raftsim run s.json --json | python3 -c 'import json, sys; print(json.load(sys.stdin)["steps"])')
+  $ raftsim run s.json -q --max-steps $((steps + 50)) | pick -o 'keeps_promises: not checked, because the limit on steps'
+  keeps_promises: not checked, because the limit on steps
+
 ## A command that has tested no scenario is undecided
 
   $ build ''

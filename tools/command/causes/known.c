@@ -43,15 +43,15 @@ static void add_other_place(struct sim_text *text,
     sim_text_add(text, "%s has such a failure ",
                  is_compared(finding) ? "the other build" : "the baseline");
     if (!identity_has(&finding->nearest, IDENTITY_FUNCTION)) {
-        sim_text_put(text, "that was not traced to a function. Use the same "
-                           "build flags for both, with -g");
+        sim_text_put(text, "that was not traced to a function. Check that both "
+                           "are built with -g");
         return;
     }
     sim_text_put(text, "in ");
     add_place(text, &finding->nearest);
     if (!identity_has(&finding->identity, IDENTITY_FUNCTION)) {
         sim_text_put(text, ", but this one could not be traced to a function. "
-                           "Use the same build flags for both, with -g");
+                           "Check that both are built with -g");
         return;
     }
     sim_text_put(text, ", but this one is in ");

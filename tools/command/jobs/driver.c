@@ -278,16 +278,23 @@ static uint32_t mask_of(const struct failed_run *failure)
     return sim_survivable_mask(sim_check_named(failure->id.check));
 }
 
-/* Returns what the job's present run has to go on after to reach a failure.
- * The kinds of message matter only if it has failed the same check before. */
-static struct sim_continuation continuation_to(const struct job *job,
-                                               const struct failed_run *failure)
+/* Returns all that the job's present run has gone on after. */
+static struct sim_continuation continuation_so_far(const struct job *job)
 {
     struct sim_continuation all = job->request.continuation;
     for (size_t i = 0; i < job->earlier.n_survived; i++) {
         all.checks |= mask_of(&job->earlier.survived[i]);
         all.messages |= job->earlier.survived[i].survived_at;
     }
+    return all;
+}
+
+/* Returns what the job's present run has to go on after to reach a failure.
+ * The kinds of message matter only if it has failed the same check before. */
+static struct sim_continuation continuation_to(const struct job *job,
+                                               const struct failed_run *failure)
+{
+    struct sim_continuation all = continuation_so_far(job);
     if ((all.checks & mask_of(failure)) == 0) {
         all.messages = 0;
     }
@@ -465,6 +472,7 @@ static void add_repeat(struct sim_text *problem, const struct job *job,
     struct run_request run =
         run_request_single(&job->request, seeds_left(job).first, false);
     memcpy(run.draws, job->draws, DRAWS_SIZE);
+    run.continuation = continuation_so_far(job);
     run.memory_bytes = limits_memory ? job->limits.memory_bytes : 0;
     char *command = run_request_command(&run, job->executable,
                                         job->replays ? "replay" : "run",
