@@ -96,6 +96,24 @@
   FAILED
   [1]
 
+A scenario in which the stall is rare does not excuse one in which it is frequent.
+
+  $ build slow "$(sulks '(config->election_timeout_us > 170000 ? 1 : 125)' '')"
+  $ sed 's/"nodes": 2,/& "raft": {"election_timeout": ["200ms", "400ms"]},/' s.json >t.json
+  $ raftsim sweep s.json t.json --seeds 80..87 -j1 --node slow/my.so --against rejects/my.so 2>&1 | pick -o '^(PASSED|FAILED)'
+  FAILED
+  [1]
+
+## A run that exhausts its memory behind an old violation gets a command that repeats it (all)
+
+  $ unless_sanitized
+  $ build old "$grants"; build new "$grants; s/^        raft->commit_index = index;/& while (index > 20 \&\& malloc(4096));/"
+  $ raftsim sweep leader-crash --seeds 1..1 --max-memory 256MiB --node new/my.so --against old/my.so 2>&1 | sed -n 's/^Repeat: //p' >repeat
+  [2]
+  $ . ./repeat 2>&1 | pick -o 'reached the limit'
+  reached the limit
+  [2]
+
 ## A trace that runs out of time leaves a failure without a line, and excuses nothing (long)
 
 This library waits for ever in a worker that looks for the guilty line.
@@ -345,6 +363,27 @@ Here, the attack that does the harm continues a run, and so is not a shipped sce
   PASSED
   $ pair both first; pair second first
   FAILED
+  FAILED
+  [1]
+
+The other build's runs that miss both count in the rate of each.
+
+  $ build sometimes "$(late 230000 900000)"; build repaired "$(late 230000 0); $jitter"
+  $ many() { raftsim sweep s.json --seeds 1..100 -j1 --node $1/my.so --against sometimes/my.so 2>&1 | pick -o '^(PASSED|FAILED)'; }
+  $ many repaired; many first
+  PASSED
+  FAILED
+  [1]
+
+## An expectation that was not due at an old violation is not missed (all)
+
+  $ build old "$grants"; build new "$grants; $jitter"; build idle "$grants; s/^    if (raft->role != LEADER) {/if (size > 0 || raft->role != LEADER) {/"
+  $ scenario '"expect": {"commits_at_least": 5, "progress_within": "never", "during": [{"from": "900ms", "commits_at_least": 1}]}' >s.json
+  $ raftsim run s.json --seeds 1..3 --node old/my.so --allow durable_before_acknowledged | pick -o '3 of 3 runs as expected'
+  3 of 3 runs as expected
+  $ pair() { raftsim sweep s.json --seeds 1..3 -j1 --node $1/my.so --against old/my.so 2>&1 | pick -o 'have missed|^(PASSED|FAILED)'; }
+  $ pair new; pair idle
+  PASSED
   FAILED
   [1]
 

@@ -23,7 +23,7 @@ static bool has_baseline(const struct criteria *criteria)
 bool decision_has_old_cause(const struct findings *findings,
                             const struct finding *finding)
 {
-    bool is_old = finding->other.is_found;
+    bool is_old = finding->other.is_found || finding->other.is_rare_stall;
     for (size_t i = 0; i < findings->count && !is_old; i++) {
         const struct finding *other = &findings->items[i];
         is_old = other->other.is_found &&

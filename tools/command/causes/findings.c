@@ -244,6 +244,12 @@ static bool has_same_evidence(const struct finding *a, const struct finding *b)
 {
     const struct failed_run *first = &a->example.run;
     const struct failed_run *second = &b->example.run;
+    /* How rare a stall is depends on its scenario. */
+    if (failure_is_stall(&a->id) &&
+        first->examined.comparison == COMPARISON_DIFFERENT &&
+        strcmp(a->example.scenario, b->example.scenario) != 0) {
+        return false;
+    }
     return identity_compare(&a->identity, &b->identity) == 0 &&
            identity_compare(&a->former_identity, &b->former_identity) == 0 &&
            strvec_equal(&a->broken_rules, &b->broken_rules) &&
@@ -298,6 +304,11 @@ static void join(struct finding *there, struct finding *finding)
     join_follow_ups(&there->follow_up, &finding->follow_up);
     join_broken_rules(&there->broken_rules, &finding->broken_rules);
     there->other.runs_only_here += finding->other.runs_only_here;
+    /* Two shards that have both measured a stall have to agree. */
+    there->other.is_rare_stall =
+        there->other.is_searched && finding->other.is_searched
+            ? there->other.is_rare_stall && finding->other.is_rare_stall
+            : there->other.is_rare_stall || finding->other.is_rare_stall;
     there->other.is_searched |= finding->other.is_searched;
     there->other.is_found |= finding->other.is_found;
     there->other.is_alike &= finding->other.is_alike;

@@ -105,8 +105,9 @@ struct finding_in_other {
                                 it. */
     bool is_searched; /* The search for its cause in that build is over. */
     bool is_found;
-    uint64_t n_runs; /* All that it has made. The decision sets this. */
-    bool is_alike;   /* That build fails alike in each of these very runs. */
+    bool is_rare_stall; /* It is accepted by the experiment of stall_kind.h. */
+    uint64_t n_runs;    /* All that it has made. The decision sets this. */
+    bool is_alike;      /* That build fails alike in each of these very runs. */
 };
 
 /* All runs that failed in the same way. */

@@ -67,6 +67,7 @@ static const struct field other_fields[] = {
     {"searched", FIELD_FLAG, FINDING_AT(other.is_searched), FIELD_IF_SET},
     {"alike", FIELD_FLAG, FINDING_AT(other.is_alike), FIELD_IF_SET},
     {"found", FIELD_FLAG, FINDING_AT(other.is_found), FIELD_IF_SET},
+    {"rare_stall", FIELD_FLAG, FINDING_AT(other.is_rare_stall), FIELD_IF_SET},
     {0},
 };
 

@@ -195,6 +195,20 @@ static bool is_only_there(const struct logged_runs *runs, uint64_t seed,
     return true;
 }
 
+static void count_only_there(const struct reference *reference,
+                             const struct failed_run *failure,
+                             uint64_t signature, struct other_build *other)
+{
+    struct finding finding = finding_of_run(failure, "", 0, 1);
+    /* This build may miss the same expectations together with others. */
+    bool can_be_fixed = failure->id.type != FAILURE_EXPECTATION &&
+                        finding.result != TEST_DEVIATES &&
+                        !failure_is_allowed(&failure->id, reference->allow);
+    other_build_count(other, signature, 1,
+                      can_be_fixed ? finding_title(&finding) : NULL);
+    finding_free(&finding);
+}
+
 void reference__take_same_run(const struct reference *reference,
                               const struct logged_runs *runs,
                               const struct outcome *outcome,
@@ -205,18 +219,11 @@ void reference__take_same_run(const struct reference *reference,
     for (size_t i = 0; (failure = outcome_failure_at(outcome, i)) != NULL;
          i++) {
         note_failure(other, failure, true);
-        uint64_t signature = identity_signature(failure);
-        if (is_only_there(runs, outcome->seed, signature)) {
-            struct finding finding = finding_of_run(failure, "", 0, 1);
-            /* This build may miss the same expectations together with others.
-             */
-            bool can_be_fixed =
-                failure->id.type != FAILURE_EXPECTATION &&
-                finding.result != TEST_DEVIATES &&
-                !failure_is_allowed(&failure->id, reference->allow);
-            other_build_count(other, signature, 1,
-                              can_be_fixed ? finding_title(&finding) : NULL);
-            finding_free(&finding);
+        const struct signatures all = identity_all_signatures(failure);
+        for (size_t k = 0; k < all.count; k++) {
+            if (is_only_there(runs, outcome->seed, all.items[k])) {
+                count_only_there(reference, failure, all.items[k], other);
+            }
         }
     }
 }
@@ -372,14 +379,16 @@ static bool run_wider_search(struct search *search, const struct finding *goal,
 static bool weigh_stall(struct search *search, struct finding *finding,
                         uint64_t n_runs, enum stall_rate *rate)
 {
-    if (*rate != STALL_RATE_UNKNOWN ||
+    /* An attack fits only its own seed, so it is rare with any other. */
+    bool is_attack = !search->topics->items[finding->example.topic].has_rate;
+    if (*rate != STALL_RATE_UNKNOWN || is_attack ||
         decision_has_old_cause(search->findings, finding) ||
         !stall_kind_is_old(&search->findings->other, finding)) {
         return true;
     }
     *rate =
         stall_kind_measure(search->reference, search->tracer, finding, n_runs);
-    finding->other.is_found = *rate == STALL_RATE_RARE;
+    finding->other.is_rare_stall = *rate == STALL_RATE_RARE;
     return *rate != STALL_RATE_UNKNOWN;
 }
 

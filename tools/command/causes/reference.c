@@ -218,9 +218,12 @@ void reference_note_run(struct reference *reference, struct findings *findings,
         log_seed(reference, item, outcome->seed, outcome->other != NULL);
     const struct failed_run *run;
     for (size_t i = 0; (run = outcome_failure_at(outcome, i)) != NULL; i++) {
-        const struct logged_failure failure = {
-            outcome->seed, identity_signature(run), failed_run_ends_early(run)};
-        SIM_PUSH(runs->failures, runs->n_failures, runs->capacity, failure);
+        const struct signatures all = identity_all_signatures(run);
+        for (size_t k = 0; k < all.count; k++) {
+            const struct logged_failure failure = {outcome->seed, all.items[k],
+                                                   failed_run_ends_early(run)};
+            SIM_PUSH(runs->failures, runs->n_failures, runs->capacity, failure);
+        }
     }
     if (outcome->other != NULL) {
         reference__take_same_run(reference, runs, outcome->other,

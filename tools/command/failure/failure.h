@@ -186,6 +186,9 @@ failure_pointer(const struct failure_expectation *expectation);
 /* Updates the failure after item `from` of /expect/during has moved to `to`. */
 void failure_move_window(struct failure *failure, uint32_t from, uint32_t to);
 
+/* Keeps only the missed expectations whose indexes are bits of `mask`. */
+void failure_keep_misses(struct failure *failure, uint32_t mask);
+
 /* Returns the exit code that `raftsim run` has for such a failure. */
 enum exit_code failure_exit_code(enum failure_type type);
 

@@ -114,6 +114,18 @@ static void write_pointers(struct failure *failure)
     }
 }
 
+void failure_keep_misses(struct failure *failure, uint32_t mask)
+{
+    uint32_t n_kept = 0;
+    for (uint32_t i = 0; i < failure->n_unmet; i++) {
+        if ((mask >> i & 1) != 0) {
+            failure->unmet[n_kept++] = failure->unmet[i];
+        }
+    }
+    failure->n_unmet = n_kept;
+    write_pointers(failure);
+}
+
 void failure_move_window(struct failure *failure, uint32_t from, uint32_t to)
 {
     for (uint32_t i = 0; i < failure->n_unmet; i++) {
@@ -153,7 +165,9 @@ void failure_of(struct failure *failure, const struct sim_result *result,
     }
     for (uint32_t i = 0; type == FAILURE_VIOLATION && i < result->n_unmet;
          i++) {
-        failure->follows_miss |= failure_is_own_miss(result->unmet[i].pointer);
+        failure->follows_miss |=
+            failure_is_own_miss(result->unmet[i].pointer) &&
+            result->unmet_kinds[i] != SIM_UNMET_CUT_SHORT;
     }
     if (type == FAILURE_EXPECTATION) {
         for (; failure->n_unmet < result->n_unmet; failure->n_unmet++) {

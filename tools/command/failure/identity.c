@@ -322,6 +322,20 @@ uint64_t identity_signature(const struct failed_run *run)
     return sim_hash_value(&hash) | 1;
 }
 
+struct signatures identity_all_signatures(const struct failed_run *run)
+{
+    struct signatures all = {{identity_signature(run)}, 1};
+    const uint32_t room = sizeof all.items / sizeof *all.items;
+    uint32_t whole = (UINT32_C(1) << run->id.n_unmet) - 1;
+    for (uint32_t mask = 1;
+         run->id.rule[0] == '\0' && mask < whole && mask < room; mask++) {
+        struct failed_run part = *run;
+        failure_keep_misses(&part.id, mask);
+        all.items[all.count++] = identity_signature(&part);
+    }
+    return all;
+}
+
 char *identity_guilty_statement(const struct failed_run *run)
 {
     struct diagnosis diagnosis = failed_run_diagnosis(run);

@@ -79,6 +79,17 @@ bool identity_needs_trace(const struct failed_run *run, bool is_program);
  * is not 0. */
 uint64_t identity_signature(const struct failed_run *run);
 
+/* Those of any choice among the first four missed expectations, and that of the
+ * whole. */
+struct signatures {
+    uint64_t items[16];
+    size_t count;
+};
+
+/* Returns the run's own signature first. A run that has only missed several
+ * expectations also counts as one that has missed some of them. */
+struct signatures identity_all_signatures(const struct failed_run *run);
+
 /* Returns the source of the run's guilty statement in the form of an identity's
  * part, to be freed. It is "" if that is not known. */
 char *identity_guilty_statement(const struct failed_run *run);
