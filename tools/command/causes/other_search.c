@@ -379,9 +379,11 @@ static bool run_wider_search(struct search *search, const struct finding *goal,
 static bool weigh_stall(struct search *search, struct finding *finding,
                         uint64_t n_runs, enum stall_rate *rate)
 {
-    /* An attack fits only its own seed, so it is rare with any other. */
-    bool is_attack = !search->topics->items[finding->example.topic].has_rate;
-    if (*rate != STALL_RATE_UNKNOWN || is_attack ||
+    /* An attack is rare with any other seed. If the breach that it aimed at is
+     * blamed, the other build has to show that breach. */
+    bool is_aimed = !search->topics->items[finding->example.topic].has_rate &&
+                    identity_has(&finding->identity, IDENTITY_RULE);
+    if (*rate != STALL_RATE_UNKNOWN || is_aimed ||
         decision_has_old_cause(search->findings, finding) ||
         !stall_kind_is_old(&search->findings->other, finding)) {
         return true;
