@@ -48,13 +48,13 @@ struct strvec failed_run_breaches(const struct failed_run *run)
     return names;
 }
 
-bool failed_run_shares_misses(const struct failed_run *run,
+bool failed_run_shares_misses(const struct failed_run *judged,
                               const struct failed_run *other)
 {
-    if (run->id.type != FAILURE_EXPECTATION || run->id.rule[0] != '\0') {
+    if (judged->id.type != FAILURE_EXPECTATION || judged->id.rule[0] != '\0') {
         return false;
     }
-    struct strvec here = failed_run_breaches(run);
+    struct strvec here = failed_run_breaches(judged);
     struct strvec there = failed_run_breaches(other);
     size_t n_shared = 0;
     for (size_t i = 0; i < here.count; i++) {
@@ -63,7 +63,7 @@ bool failed_run_shares_misses(const struct failed_run *run,
     }
     strvec_free(&here);
     strvec_free(&there);
-    return n_shared > 0 && n_shared == run->id.n_unmet;
+    return n_shared > 0 && n_shared == judged->id.n_unmet;
 }
 
 struct failed_run failed_run_copy(const struct failed_run *run)

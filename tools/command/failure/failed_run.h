@@ -74,9 +74,9 @@ struct failed_run failed_run_new(void);
  * pointers of the expectations that it has missed. The caller frees them. */
 struct strvec failed_run_breaches(const struct failed_run *run);
 
-/* Returns whether `run` has only missed expectations, and `other` has missed
+/* Returns whether `judged` has only missed expectations, and `other` has missed
  * all of those. */
-bool failed_run_shares_misses(const struct failed_run *run,
+bool failed_run_shares_misses(const struct failed_run *judged,
                               const struct failed_run *other);
 
 /* Returns a copy without `saved_path`. */
