@@ -77,7 +77,10 @@ CASES = {
     "a transfer never ends": Case(
         {"raft->now_us + raft->timeout_us": "UINT64_MAX"},
         "transfer_ends",
-        {"faults": [{"at": "0s", "crash": 3}, *after_election(transfer=3)]},
+        {
+            "raft": {"election_timeout": ["60ms", "120ms"], "heartbeat_interval": "20ms"},
+            "faults": [{"at": "0s", "crash": 3}, {"at": "300ms", "transfer": 3}],
+        },
     ),
     "commits lack acknowledgements": Case(
         {".match_index = m->log_index": ".match_index = 1"}, "majority_commits", {}
