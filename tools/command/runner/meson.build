@@ -7,6 +7,8 @@ command_sources += files(
   'key_path.c',
   'other_rafts.c',
   'request.c',
+  'request_options.c',
+  'request_scenario.c',
   'runner.c',
   'settings.c',
   'smoke.c',

@@ -62,7 +62,8 @@ struct run_request {
     bool samples, lines; /* Whether JSON has each wait; and line coverage. */
 };
 
-/* Parsers and printers: request_node is for the field `node`, and so on. */
+/* Parsers and printers (request_options.c): request_node is for the field
+ * `node`, and so on. */
 extern const struct option_type request_node, request_without, request_draws,
     request_seeds, request_set, request_allow, request_election_timeout,
     request_continue_after, request_continue_at;
@@ -403,6 +404,23 @@ struct run_request run_request_single(const struct run_request *request,
 bool run_request_fits_failure(const struct run_request *request,
                               const char *path);
 
+/* Returns the command line of a worker, to be freed: EXECUTABLE COMMAND --json,
+ * the options that `command` ("run", "replay") takes, and -- FILE... if there
+ * are files. */
+struct strvec run_request_argv(const struct run_request *request,
+                               const char *executable, const char *command,
+                               const char *const *files, size_t n_files);
+
+/* Returns the command line for a person, quoted for a shell, to be freed:
+ * "raftsim explain f.json --seed 7 --rules". It has the options that `command`
+ * takes and that can change how a run ends. `program` is raftsim's name as
+ * typed. `path` may be NULL. */
+char *run_request_command(const struct run_request *request,
+                          const char *program, const char *command,
+                          const char *path);
+
+/* --- the text of a scenario (request_scenario.c) -------------------------- */
+
 /* Takes over the text of a scenario, and returns it as it is to be run. The
  * request is written into the text, so that saved failures and the scenario's
  * hash in a report carry it. A text that is not valid stays as it is. Returns
@@ -433,20 +451,5 @@ struct input_text run_request_instantiate(const struct run_request *request,
 /* Returns whether the scenario at `path` can be run as the request says, and
  * prints why if not. */
 bool run_request_check(const struct run_request *request, const char *path);
-
-/* Returns the command line of a worker, to be freed: EXECUTABLE COMMAND --json,
- * the options that `command` ("run", "replay") takes, and -- FILE... if there
- * are files. */
-struct strvec run_request_argv(const struct run_request *request,
-                               const char *executable, const char *command,
-                               const char *const *files, size_t n_files);
-
-/* Returns the command line for a person, quoted for a shell, to be freed:
- * "raftsim explain f.json --seed 7 --rules". It has the options that `command`
- * takes and that can change how a run ends. `program` is raftsim's name as
- * typed. `path` may be NULL. */
-char *run_request_command(const struct run_request *request,
-                          const char *program, const char *command,
-                          const char *path);
 
 #endif
