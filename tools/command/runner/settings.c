@@ -243,6 +243,25 @@ cJSON *settings_value(const char *setting, const char *path)
 
 /* --- all of them ---------------------------------------------------------- */
 
+bool settings_have(const struct strvec *settings, const char *key,
+                   const char *member)
+{
+    bool has = false;
+    for (size_t i = 0; i < settings->count && !has; i++) {
+        struct sim_text problem = {0};
+        struct key_path path;
+        cJSON *value = settings_read(settings->items[i], &path, &problem);
+        has = value != NULL && strcmp(path.parts[0].name, key) == 0;
+        if (has && member != NULL) {
+            has = path.count > 1 ? strcmp(path.parts[1].name, member) == 0
+                                 : cJSON_HasObjectItem(value, member);
+        }
+        cJSON_Delete(value);
+        free(problem.bytes);
+    }
+    return has;
+}
+
 /* An attempt replaces the setting at `index` by `setting`, or by nothing. */
 struct attempt {
     const cJSON *scenario;

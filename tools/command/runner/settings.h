@@ -19,6 +19,11 @@ char *settings_write(const char *path, const cJSON *value);
  * "raft.pre_vote", to be deleted. Returns NULL if it gives none. */
 cJSON *settings_value(const char *setting, const char *path);
 
+/* Returns whether a setting changes or removes the top-level `key`. Unless
+ * `member` is NULL, it has to name that member of the key. */
+bool settings_have(const struct strvec *settings, const char *key,
+                   const char *member);
+
 /* Takes over `bytes`, the text of the scenario at `file`, and returns it with
  * the well-formed settings applied in order, updating `*size`. Returns NULL,
  * after printing why, if they make it invalid. A scenario that is invalid with

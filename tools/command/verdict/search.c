@@ -1,6 +1,5 @@
 /* Plans and makes the runs of `raftsim test`: those required for a pass, then
  * further seeds, and attacks (added faults) on runs that broke a Raft rule. */
-#include <cjson/cJSON.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -11,7 +10,6 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/program/program.h"
-#include "tools/command/runner/key_path.h"
 #include "tools/command/runner/request.h"
 #include "tools/command/runner/settings.h"
 #include "tools/command/runner/smoke.h"
@@ -143,25 +141,11 @@ static bool check_request(const struct test *test, size_t entry)
     return good;
 }
 
-static bool sets_key(const struct strvec *settings, const char *key)
-{
-    bool sets = false;
-    for (size_t i = 0; i < settings->count && !sets; i++) {
-        struct sim_text problem = {0};
-        struct key_path path;
-        cJSON *value = settings_read(settings->items[i], &path, &problem);
-        sets = value != NULL && strcmp(path.parts[0].name, key) == 0;
-        cJSON_Delete(value);
-        free(problem.bytes);
-    }
-    return sets;
-}
-
 /* Returns false, after printing why, if a setting is refused, or if --set
  * leaves too few scenarios for a verdict. */
 static bool check_settings(const struct test *test)
 {
-    if (sets_key(&test->request.set, "only_rule")) {
+    if (settings_have(&test->request.set, "only_rule", NULL)) {
         return complain(
             "--set only_rule would end runs before their harm shows, so a test "
             "does not take it; use 'raftsim sweep'");

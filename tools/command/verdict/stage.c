@@ -1,6 +1,5 @@
 #include "tools/command/verdict/stage.h"
 
-#include <cjson/cJSON.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -16,7 +15,6 @@
 #include "tools/command/program/program.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/remark_counts.h"
-#include "tools/command/runner/key_path.h"
 #include "tools/command/runner/settings.h"
 
 /* The time is divided into this many parts. The search leaves one of them, two
@@ -247,23 +245,6 @@ static bool is_preview_due(const struct test *test)
            n_left > PREVIEW_US * n_done / (gone_us + 1);
 }
 
-/* Returns whether a value of --set gives this key of "expect". */
-static bool sets_expectation(const struct strvec *settings, const char *key)
-{
-    bool sets = false;
-    for (size_t i = 0; i < settings->count && !sets; i++) {
-        struct sim_text problem = {0};
-        struct key_path path;
-        cJSON *value = settings_read(settings->items[i], &path, &problem);
-        sets = value != NULL && strcmp(path.parts[0].name, "expect") == 0 &&
-               (path.count > 1 ? strcmp(path.parts[1].name, key) == 0
-                               : cJSON_HasObjectItem(value, key));
-        cJSON_Delete(value);
-        free(problem.bytes);
-    }
-    return sets;
-}
-
 /* Notes the expectations of --set that a run of the batch has not checked. */
 static void note_unchecked_set(struct test *test,
                                const struct remark_counts *remarks)
@@ -281,7 +262,7 @@ static void note_unchecked_set(struct test *test,
             sim_phrase("%.*s", (int)strcspn(name, "/"), name);
         struct sim_phrase whole = sim_phrase("expect.%s", key.text);
         if (!strvec_has(keys, whole.text) &&
-            sets_expectation(&test->request.set, key.text)) {
+            settings_have(&test->request.set, "expect", key.text)) {
             strvec_add(keys, "%s", whole.text);
             strvec_sort(keys);
         }
