@@ -30,8 +30,6 @@
 #define FURTHER_RUNS 500u
 #define FURTHER_RUNS_OF_PROGRAM 100u
 
-#define BATCH_SIZE 10u /* Seeds for one worker with an adapter. */
-
 enum part { SAME_RUNS, OWN_SCENARIO, WIDER_SEARCH };
 
 struct search;
@@ -302,7 +300,7 @@ static bool run_items(struct search *search, struct plan_item *items,
         item->request.node = search->reference->examiner.against;
         item->request.lines = false;
         if (search->part != WIDER_SEARCH) {
-            item->batch_size = program_is_type(item->type) ? 1 : BATCH_SIZE;
+            item->batch_size = tracer_batch_size(item->type);
         }
     }
     search->plan.items = items;
@@ -336,19 +334,12 @@ static bool run_same_runs(struct search *search)
     return good;
 }
 
-/* The scenario keeps the cluster and the faults that the finding's seed has
- * drawn, because they are known to suit its cause. */
 static bool run_scenario_of(struct search *search,
                             const struct finding *finding, struct seeds seeds)
 {
-    char *text = tracer_scenario_of(search->tracer, &finding->example,
-                                    (struct sim_continuation){0});
-    if (text == NULL) {
-        return false;
-    }
-    struct plan_item item = tracer_item_of_text(search->tracer, text, seeds);
+    struct plan_item item =
+        tracer_item_of_example(search->tracer, &finding->example, seeds);
     item.request.double_check = finding->id.type == FAILURE_NOT_REPEATABLE;
-    free(text);
 
     search->part = OWN_SCENARIO;
     search->goal = finding;

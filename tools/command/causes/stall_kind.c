@@ -1,7 +1,5 @@
 #include "tools/command/causes/stall_kind.h"
 
-#include <stdlib.h>
-
 #include "sim/base/text.h"
 #include "tools/command/causes/decision.h"
 #include "tools/command/cli/strvec.h"
@@ -10,9 +8,6 @@
 #include "tools/command/jobs/driver.h"
 #include "tools/command/jobs/outcome.h"
 #include "tools/command/jobs/plan.h"
-#include "tools/command/program/program.h"
-
-#define BATCH_SIZE 10u /* Seeds for one worker with an adapter. */
 
 static struct sim_phrase kind_of(const struct failed_run *stall)
 {
@@ -79,17 +74,14 @@ enum stall_rate stall_kind_measure(const struct reference *reference,
                                    const struct finding *finding,
                                    uint64_t n_runs)
 {
-    char *text = tracer_scenario_of(tracer, &finding->example,
-                                    (struct sim_continuation){0});
-    if (text == NULL) {
+    struct plan_item item = tracer_item_of_example(tracer, &finding->example,
+                                                   (struct seeds){1, n_runs});
+    if (item.path == NULL) {
         return STALL_RATE_UNKNOWN;
     }
-    struct plan_item item =
-        tracer_item_of_text(tracer, text, (struct seeds){1, n_runs});
-    free(text);
     reference_prepare(reference, &item);
     item.examiner = NULL;
-    item.batch_size = program_is_type(item.type) ? 1 : BATCH_SIZE;
+    item.batch_size = tracer_batch_size(item.type);
 
     struct experiment experiment = {tracer_plan(tracer), tracer,
                                     finding->other.signature, .n_runs = n_runs};
@@ -97,8 +89,7 @@ enum stall_rate stall_kind_measure(const struct reference *reference,
     experiment.plan.n_items = 1;
     experiment.plan.take = take_batch;
     experiment.plan.on_tick = show_progress;
-    enum driver_end end =
-        item.path != NULL ? plan_run(&experiment.plan) : DRIVER_GIVEN_UP;
+    enum driver_end end = plan_run(&experiment.plan);
     if (is_frequent(&experiment)) {
         return STALL_RATE_FREQUENT;
     }

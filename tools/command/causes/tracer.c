@@ -19,6 +19,8 @@
 #include "tools/command/runner/request.h"
 #include "tools/command/runner/runner.h"
 
+#define BATCH_SIZE 10u /* Seeds for one worker with an adapter. */
+
 /* Examples whose runs are repeated together, one for each item of the plan. */
 struct reruns {
     struct plan plan;
@@ -173,6 +175,25 @@ struct plan_item tracer_item_of_text(const struct tracer *tracer,
         tracer, scratch_write(tracer->scratch, "run", text));
     item.request.seeds = (struct option_seeds){.given = true, .range = seeds};
     return item;
+}
+
+struct plan_item tracer_item_of_example(const struct tracer *tracer,
+                                        const struct finding_example *example,
+                                        struct seeds seeds)
+{
+    char *text =
+        tracer_scenario_of(tracer, example, (struct sim_continuation){0});
+    if (text == NULL) {
+        return (struct plan_item){.path = NULL};
+    }
+    struct plan_item item = tracer_item_of_text(tracer, text, seeds);
+    free(text);
+    return item;
+}
+
+uint32_t tracer_batch_size(const struct sim_node_type *type)
+{
+    return program_is_type(type) ? 1 : BATCH_SIZE;
 }
 
 /* --- guilty functions ----------------------------------------------------- */

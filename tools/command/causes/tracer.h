@@ -53,6 +53,15 @@ struct plan_item tracer_item_of_file(const struct tracer *tracer,
 struct plan_item tracer_item_of_text(const struct tracer *tracer,
                                      const char *text, struct seeds seeds);
 
+/* Does the same with the example's scenario. That keeps the cluster and the
+ * faults which its seed has drawn, because they are known to suit its cause. */
+struct plan_item tracer_item_of_example(const struct tracer *tracer,
+                                        const struct finding_example *example,
+                                        struct seeds seeds);
+
+/* Returns the seeds per batch for a search that may stop after any batch. */
+uint32_t tracer_batch_size(const struct sim_node_type *type);
+
 /* Saves the examples in `folder`, and traces those that are not yet. Returns
  * false, after printing why, if a file cannot be written. */
 bool tracer_save(const struct tracer *tracer, struct finding *const *findings,
