@@ -440,11 +440,10 @@ static void check_transfer(struct sim_settings *settings, uint32_t id,
     }
 }
 
-/* A program is not told this setting, and so it has no such limit. */
 static uint64_t max_message_bytes(const struct sim_settings *settings,
                                   const struct settings_node *node)
 {
-    return settings->checker->traits.has_text_outputs
+    return settings->checker->traits.lacks_byte_limit
                ? UINT64_MAX
                : node->options->max_bytes_per_message;
 }

@@ -407,7 +407,7 @@ void sim_why_doubt(const struct sim_recorder *rec,
     /* The rest is about the functions of a shared object. If its messages leave
      * late, they need not fit the state of their step. */
     const struct sim_traits *traits = &rec->machines[blame->node].traits;
-    if (traits->has_text_outputs ||
+    if (traits->lacks_adapter ||
         (!traits->exempt.late_outputs &&
          (doubts_request(rec, record, blame, &text) ||
           doubts_restore(sim_rec_get(rec, record), &text) ||

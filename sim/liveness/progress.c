@@ -252,7 +252,7 @@ static bool is_left_behind(const struct sim_progress *progress)
 {
     const struct sim_cluster *cluster = progress->cluster;
     uint64_t last = last_of_straggler(progress);
-    return cluster->traits.has_text_outputs && !cluster->traits.hides_log &&
+    return cluster->traits.has_costly_steps && !cluster->traits.hides_log &&
            cluster->scenario->expect.keeps_promises &&
            last < progress->needs_index &&
            (progress->livelocked == SIM_LIVELOCK_OF_BYTES ||

@@ -35,7 +35,25 @@ static struct sim_traits traits_of_program(const struct sim_node_type *type)
         .reports_successes = program->reports_successes,
         .n_client_programs = program->n_client_programs,
         .has_text_outputs = true,
+        .has_costly_steps = true,
+        .lacks_adapter = true,
+        .lacks_byte_limit = true,
+        .leases_on_request = true,
         .timeouts_us = program->timeouts_us,
+    };
+}
+
+static struct sim_traits traits_of_adapter(const struct sim_node_type *type)
+{
+    return (struct sim_traits){
+        .hides_messages = type->classify == NULL,
+        .lacks_learners = (type->assumes & SIM_ASSUMES_NO_LEARNERS) != 0,
+        .has_stale_hints =
+            (type->assumes & SIM_ASSUMES_KNOWN_FIRST_MEMBERS) != 0,
+        /* That header declares this for each adapter, and an adapter that was
+         * compiled for an earlier release has no other mark of it. */
+        .uses_library_header =
+            (type->assumes & SIM_ASSUMES_OWN_APPLY_ORDER) != 0,
     };
 }
 
@@ -46,14 +64,7 @@ struct sim_traits sim_traits_of(const struct sim_node_type *type)
     }
     bool is_program = sim_program_of(type) != NULL;
     struct sim_traits traits =
-        is_program
-            ? traits_of_program(type)
-            : (struct sim_traits){
-                  .hides_messages = type->classify == NULL,
-                  .lacks_learners =
-                      (type->assumes & SIM_ASSUMES_NO_LEARNERS) != 0,
-                  .has_stale_hints =
-                      (type->assumes & SIM_ASSUMES_KNOWN_FIRST_MEMBERS) != 0};
+        is_program ? traits_of_program(type) : traits_of_adapter(type);
 #define OF_TYPE(name, granted, ...) traits.exempt.name = (granted);
 #define AFTER_EVENT(...)
 #include "sim/node/exemptions.def"

@@ -383,7 +383,7 @@ static void note_output(struct sim_recorder *rec, struct rec_record *record,
 static bool may_use_lease(const struct sim_recorder *rec,
                           const struct rec_machine *machine)
 {
-    return rec->leases || (machine->traits.has_text_outputs &&
+    return rec->leases || (machine->traits.leases_on_request &&
                            (machine->type->features & SIM_FEATURE_LEASES) != 0);
 }
 

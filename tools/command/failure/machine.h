@@ -18,10 +18,7 @@ static inline bool machine_has_changed(const struct sim_node_type *type,
                                        const char *node, uint64_t version,
                                        const struct sim_scenario *scenario)
 {
-    /* Only the Python kit can both trace statements and run a debugger. */
-    bool preempts_python = scenario->preempts && type != NULL &&
-                           program_declared(type).watches &&
-                           program_declared(type).debugs;
+    bool preempts_python = scenario->preempts && program_uses_python_kit(type);
     bool is_lab =
         type != NULL && type->name != NULL && strcmp(type->name, "lab") == 0;
     uint64_t oldest = preempts_python ? SIM_SINCE_PYTHON_PREEMPTION

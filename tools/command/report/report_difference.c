@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/node/traits.h"
 #include "sim/run/double_check.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/program/program.h"
 #include "tools/command/report/report.h"
 
 static void add_first_difference(struct sim_text *text,
@@ -80,8 +80,7 @@ void report_print_difference(const struct report *report, unsigned width,
                              FILE *out)
 {
     const struct sim_difference *difference = report->difference;
-    bool of_programs =
-        sim_traits_of(report->options->simulation.node_type).has_text_outputs;
+    bool of_programs = program_is_type(report->options->simulation.node_type);
     struct sim_text heading = {0};
     struct sim_text sides = {0};
     add_first_difference(&heading, difference);

@@ -205,8 +205,7 @@ static void plan_scenarios(struct test *test)
         .cuts_large_values = verdict->cuts_commands,
         .limits_commands = limits.max_commands > 0,
         .baseline = &test->reference.baseline,
-        /* That header declares this for each of its adapters. */
-        .is_library = (type->assumes & SIM_ASSUMES_OWN_APPLY_ORDER) != 0,
+        .is_library = traits.uses_library_header,
         .permits_wipes = (type->permits & SIM_PERMITS_REUSED_IDS) != 0};
     test_plan_make(&test->plan, verdict);
 }

@@ -12,7 +12,6 @@
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "sim/check/checker.h"
-#include "sim/node/traits.h"
 #include "sim/scenario/expand.h"
 #include "sim/scenario/scenario.h"
 #include "tools/command/cli/help.h"
@@ -263,7 +262,7 @@ static bool check_program_file(struct shrinker *command)
     struct oracle *oracle = &command->shrink.oracle;
     const struct artifact *artifact = &command->artifact;
     struct failure failure;
-    return !sim_traits_of(oracle->node_type).has_text_outputs ||
+    return !program_is_type(oracle->node_type) ||
            strcmp(artifact->failure.what, sim_property_name(SIM_PROGRESS)) !=
                0 ||
            !oracle_find_failure(oracle, artifact->scenario, artifact->seed,
