@@ -19,6 +19,7 @@ command_sources += files(
   'report_json.c',
   'report_metrics.c',
   'report_properties.c',
+  'report_repeat.c',
   'report_screen.c',
   'result_json.c',
   'run_counts.c',

@@ -31,9 +31,9 @@ struct report {
     const struct sim_scenario *scenario;
     const struct runner_options *options;
     const struct runner_outcome *outcome;
-    const char *last_steps; /* Lines of the trace, or NULL. */
-    bool twice;             /* Two runs of the seed were compared in full. */
-    bool differs;           /* Any repetition, even a partial one, differed. */
+    char *last_steps; /* Lines of the trace, or NULL. */
+    bool twice;       /* Two runs of the seed were compared in full. */
+    bool differs;     /* Any repetition, even a partial one, differed. */
     const struct sim_difference *difference; /* How they differ, or NULL. */
     const char *repro_command;               /* Command that repeats the run. */
     const char *explain_command; /* Command that explains a violation. */
@@ -60,6 +60,10 @@ struct report {
     bool is_single;  /* The command makes no other run. */
     bool is_short;   /* The report fits on a screen. */
 };
+
+/* Repeats a run that violated a property or the node interface, unless it is
+ * known to differ. It sets `differs`, and `last_steps`, to be freed. */
+void report_repeat_failure(struct report *report);
 
 /* Returns the command's exit code for this run, with --strict and --allow. */
 enum exit_code report_exit_code(const struct report *report);

@@ -12,7 +12,6 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "sim/random/recording.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/option_types.h"
@@ -161,7 +160,7 @@ static enum exit_code replay_artifact(struct replayer *replaying,
                                       replaying->request.node);
     struct report report = {.path = artifact->file,
                             .scenario = artifact->scenario,
-                            .options = &replaying->runner,
+                            .options = &first,
                             .outcome = &outcome,
                             .twice = replay.twice,
                             .differs = replay.differs,
@@ -170,20 +169,11 @@ static enum exit_code replay_artifact(struct replayer *replaying,
                             .repro_command = repeat,
                             .explain_command = explain,
                             .reads_stream = scenario_files_is_stream(path)};
-    char *last_steps = NULL;
-    if (!replay.differs && (outcome.result.violated ||
-                            outcome.result.verdict == SIM_VERDICT_CONTRACT)) {
-        if (replay.has_recording) {
-            sim_recording_follow(artifact->recording);
-        }
-        last_steps = runner_last_steps(artifact->scenario, &first, &outcome,
-                                       REPORT_LAST_STEPS, &report.differs);
-        if (report.differs) {
-            replay_set_differs(artifact, &outcome.result, &replay);
-        }
+    report_repeat_failure(&report);
+    if (report.differs && !replay.differs) {
+        replay_set_differs(artifact, &outcome.result, &replay);
     }
     tail_clear(&tail);
-    report.last_steps = last_steps;
     replay_compare_place(artifact, &replaying->runner, &outcome, &replay);
     search_and_count(replaying, path, artifact, &replay);
     enum exit_code code = EXIT_BAD_INPUT;
@@ -191,7 +181,7 @@ static enum exit_code replay_artifact(struct replayer *replaying,
         print_report(replaying, path, artifact, &replay, &report);
         code = report_exit_code(&report);
     }
-    free(last_steps);
+    free(report.last_steps);
     free(explain);
     free(repeat);
     replay_clear(&replay);

@@ -213,7 +213,8 @@ static enum exit_code run_file(struct run *run, const char *const *files, int i)
     if (!without_apply(run->request.without, scenario, files[i])) {
         note_bad_file(run, files[i], "--without names a nemesis that it lacks");
     } else if (run_open_trace(run)) {
-        if (i > 0 && !run->request.json && !run->request.quiet) {
+        if (i > 0 && run->mode.output != RUN_PRINT_JSON &&
+            !run->request.quiet) {
             putchar('\n');
         }
         run_add_origin(run, files[i], scenario);
@@ -297,16 +298,53 @@ static enum exit_code run_files(struct run *run, const char *const *files,
     if (!write_junit(run, &suite) && code < EXIT_BAD_INPUT) {
         code = EXIT_BAD_INPUT;
     }
-    if (!run->request.json && count > 1) {
+    if (run->mode.prints_totals && count > 1) {
         failure_list_print(run->failures, stdout);
         fputs(run->request.quiet ? "" : "\n", stdout);
         run_print_origins(run);
         run_print_counts(run, (uint64_t)good, (uint64_t)count, "scenario");
-    } else if (!run->request.json && run->request.quiet && good == 1) {
+    } else if (run->mode.prints_totals && run->request.quiet && good == 1) {
         run_print_origins(run);
         run_print_counts(run, 1, 1, "scenario");
     }
     return run_decide(run, (uint64_t)count, code);
+}
+
+static struct run_mode mode_of(const struct run *run)
+{
+    const struct run_request *request = &run->request;
+    bool is_program = program_is_type(run->runner.simulation.node_type);
+    struct run_mode mode = {.repeat = RUN_REPEAT_FULLY,
+                            .prints_totals = !request->json,
+                            .notes = request->json ? stderr : stdout};
+    if (request->json) {
+        mode.output = RUN_PRINT_JSON;
+        mode.is_brief = request->brief;
+        mode.keeps_going = request->keep_going;
+        mode.diagnosis = request->diagnose   ? RUN_DIAGNOSE_STATEMENT
+                         : request->identify ? RUN_DIAGNOSE_STEP
+                                             : RUN_DIAGNOSE_NOTHING;
+        /* Recording slows a Raft in this process down, so its failures are
+         * repeated instead; a program's would take long. */
+        mode.finds_blame =
+            request->diagnose || (request->identify && is_program);
+        if (request->brief) {
+            mode.repeat =
+                request->diagnose ? RUN_REPEAT_NEVER : RUN_REPEAT_ONCE;
+        }
+    } else if (run->many_seeds) {
+        mode.output = RUN_PRINT_LINE;
+        mode.is_brief = true;
+        mode.repeat = RUN_REPEAT_NEVER;
+    } else {
+        mode.output = run->details || request->verbose ? RUN_PRINT_DETAILS
+                                                       : RUN_PRINT_SCREEN;
+    }
+    mode.skips_statistics =
+        mode.is_brief && !request->guided && !request->diagnose;
+    /* Tracing costs up to a fifth of a run, which many seeds should not pay. */
+    mode.keeps_tail = is_program && !mode.is_brief && !run->many_seeds;
+    return mode;
 }
 
 /* Runs the scenarios, at least one, and reports them in the order given. */
@@ -342,6 +380,7 @@ static enum exit_code load_node_and_run(struct run *run,
     /* With many seeds, the first failures are enough. */
     run->failures = failure_list_new(run->many_seeds ? GITHUB_MAX_ANNOTATIONS
                                                      : (size_t)count);
+    run->mode = mode_of(run);
     run->is_single = count == 1 && !run->many_seeds;
     if (run->request.sources) {
         sources_watch();

@@ -30,9 +30,43 @@ struct run_state {
     bool io_failed;    /* Whether some output could not be written. */
 };
 
+/* What the options ask of each run. The worker of another command has options
+ * like a user's, so no other code needs to know whom it serves. */
+struct run_mode {
+    /* What the first run collects: */
+    bool is_brief; /* It lists no expectations, and notes no drawn values. */
+    bool skips_statistics; /* This implies `is_brief`. */
+    bool keeps_tail;       /* It keeps the trace of its last steps. */
+    bool finds_blame;      /* It is recorded; this implies a `diagnosis`. */
+
+    /* How a failed run is repeated: */
+    enum {
+        RUN_REPEAT_NEVER,
+        RUN_REPEAT_ONCE,  /* To check that it is reproducible. */
+        RUN_REPEAT_FULLY, /* Also for what was in the way. */
+    } repeat;
+    enum {
+        RUN_DIAGNOSE_NOTHING,
+        RUN_DIAGNOSE_STEP,      /* The guilty step and its rule. */
+        RUN_DIAGNOSE_STATEMENT, /* Also the guilty line. */
+    } diagnosis;
+    bool keeps_going; /* It is made again, past a survivable check. */
+
+    /* What is printed: */
+    enum {
+        RUN_PRINT_SCREEN,  /* One screen for each run. */
+        RUN_PRINT_DETAILS, /* The whole summary of each run. */
+        RUN_PRINT_LINE,    /* One line for each failed run. */
+        RUN_PRINT_JSON,    /* One line for each run. */
+    } output;
+    bool prints_totals; /* Totals and annotations follow the reports. */
+    FILE *notes; /* For other sentences: stdout, or stderr beside JSON. */
+};
+
 struct run {
     const char *program;        /* raftsim's name, as typed. */
     struct run_request request; /* The current run's command-line options. */
+    struct run_mode mode;       /* It is set once the node is loaded. */
     struct debug_request debug;
     enum sim_trace_format trace_format;
     const char *junit;   /* Path of the JUnit report to write, or NULL. */
@@ -67,6 +101,25 @@ bool run_open_trace(struct run *run);
  * worst result was `code`. */
 enum exit_code run_finish(struct run *run, enum exit_code code);
 
+/* Runs and reports a scenario, which was parsed from `text` with `seed`.
+ * Returns its exit code. */
+enum exit_code run_scenario(struct run *run, const char *path,
+                            const struct input_text *text,
+                            const struct sim_scenario *scenario, uint64_t seed);
+
+/* --- run_print.c ---------------------------------------------------------- */
+
+/* Prints the report of a run, with the commands that repeat it, and counts it
+ * for the totals. A `surplus` failure is one of too many equal ones, which only
+ * JSON prints. */
+void run_print_report(struct run *run, struct report *report, bool surplus);
+
+/* Keeps what the run has left unchecked, if a JUnit report is wanted. */
+void run_note_limits(struct run *run, const struct report *report);
+
+/* Prints why `file` could not be written, which ends the command. */
+void run_print_write_error(struct run *run, const char *file, int error);
+
 /* Collects a warning if the scenario was minimized (shrunk) with another Raft
  * or raftsim version. run_print_origins() prints them before the totals. */
 void run_add_origin(struct run *run, const char *path,
@@ -83,15 +136,6 @@ void run_print_counts(const struct run *run, uint64_t n_passed, uint64_t n_done,
 enum exit_code run_decide(const struct run *run, uint64_t n_done,
                           enum exit_code code);
 
-/* Returns whether to be short: JSON with --brief, or text with many seeds. */
-bool run_is_brief(const struct run *run);
-
-/* Runs and reports a scenario, which was parsed from `text` with `seed`.
- * Returns its exit code. */
-enum exit_code run_scenario(struct run *run, const char *path,
-                            const struct input_text *text,
-                            const struct sim_scenario *scenario, uint64_t seed);
-
 /* --- run_isolated.c ------------------------------------------------------- */
 
 /* Records the run that begins in `run->state`. */
@@ -105,9 +149,6 @@ bool run_isolated(struct run *run, struct isolated_work *work,
                   enum exit_code *code);
 
 /* --- run_seeds.c ---------------------------------------------------------- */
-
-/* Prints a line for one of many runs, unless its result was expected. */
-void run_print_short(struct run *run, const struct report *report);
 
 /* Runs all `count` scenario files with the first seed, then all with the next,
  * until the last seed or, with --until-failure, the first failure. */

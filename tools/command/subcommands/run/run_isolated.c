@@ -67,7 +67,7 @@ static void save_and_report_death(struct run *run, const struct death *death,
         &run->request, seed, run_request_is_twice(&run->request, seed));
     char *repeat = run_request_command(&single, run->program, "run", path);
     snprintf(title, sizeof title, "seed %" PRIu64, seed);
-    if (run->request.json) {
+    if (run->mode.output == RUN_PRINT_JSON) {
         report_print_death_json(
             &(struct death_report){.path = path,
                                    .options = &run->runner,

@@ -38,22 +38,6 @@ struct seed_loop {
     uint64_t n_double_checked; /* Runs made twice and compared. */
 };
 
-void run_print_short(struct run *run, const struct report *report)
-{
-    enum exit_code code = report_exit_code(report);
-    if (code == EXIT_AS_EXPECTED) {
-        return;
-    }
-    report_print_short(report, stdout);
-    if (run->first_repro == NULL && code != EXIT_INTERRUPTED) {
-        run->first_repro = sim_strdup(report->repro_command);
-        run->first_explain = report_can_be_explained(report)
-                                 ? sim_strdup(report->explain_command)
-                                 : NULL;
-        run->needs_same_input = report->reads_stream;
-    }
-}
-
 static void show_progress(struct seed_loop *loop)
 {
     const struct run_state *state = loop->run->state;
@@ -89,7 +73,7 @@ static bool read_file(struct seed_loop *loop, int i, uint64_t seed)
     loop->files[i].text = (struct input_text){.bytes = bytes, .size = size};
     loop->files[i].seed = seed;
     loop->files[i].parsed = sim_scenario_text_new(bytes, size);
-    if (!run_is_brief(loop->run) || loop->run->request.trace != NULL) {
+    if (!loop->run->mode.is_brief || loop->run->request.trace != NULL) {
         sim_scenario_text_note_drawn(loop->files[i].parsed);
     }
     return true;
@@ -273,14 +257,14 @@ static enum exit_code print_end(const struct seed_loop *loop,
                                 enum exit_code code)
 {
     const struct run *run = loop->run;
-    FILE *out = run->request.json ? stderr : stdout;
-    bool idle = (!run->request.json || run->request.strict) &&
+    FILE *out = run->mode.notes;
+    bool idle = (run->mode.prints_totals || run->request.strict) &&
                 print_untested(loop, out) > 0 && run->request.strict;
-    if (!run->request.json && run->state->n_done > 0) {
+    if (run->mode.prints_totals && run->state->n_done > 0) {
         print_total(loop);
-    } else if (run->request.json && run->request.failures != NULL) {
+    } else if (!run->mode.prints_totals && run->request.failures != NULL) {
         duplicates_print_rest(&run->duplicates, run->request.max_alike, "saved",
-                              stderr);
+                              out);
     }
     if (!idle) {
         return run->state->n_done > 0
@@ -319,14 +303,14 @@ static enum exit_code run_seeds_and_report(struct isolated_work *self)
 static void print_end_by_death(const struct run *run)
 {
     const struct run_state *state = run->state;
-    FILE *out = run->request.json ? stderr : stdout;
+    FILE *out = run->mode.notes;
     fprintf(out,
             "%" PRIu64 " of %s as expected; later seeds were "
             "not run, which 'raftsim sweep' does",
             state->n_passed - state->n_not_tested,
             sim_count(state->n_done + 1, "run").text);
     report_end_verdict(&run->runner, out);
-    if (!run->request.json && run->failures->count > 1) {
+    if (run->mode.prints_totals && run->failures->count > 1) {
         printf("To reproduce the first failure: %s\n",
                run->failures->entries[0].command);
     }
