@@ -295,90 +295,6 @@ static bool doubts_first_messages(const struct sim_recorder *rec,
     return false;
 }
 
-/* --- what has never worked ------------------------------------------------ */
-
-/* What any node has done, up to the blamed step or including it. */
-struct precedents {
-    bool has_accepted, has_applied; /* Before that step. */
-    bool deletes, refuses;          /* An entry, and a request. */
-    bool shows_commit;              /* By inspect(). */
-    bool uses_commit;               /* In a message, or by applying. */
-    bool commits_all;               /* No log was longer than its commit. */
-};
-
-static struct precedents find_precedents(const struct sim_recorder *rec,
-                                         uint64_t step)
-{
-    struct precedents found = {.commits_all = true};
-    for (uint32_t at = 0; at < rec->n_records; at++) {
-        const struct rec_record *r = sim_rec_get(rec, at);
-        if (r->kind == REC_STEP) {
-            found.has_accepted |= r->step < step && r->accepted;
-            found.has_applied |= r->step < step && r->n_applied > 0;
-            found.deletes |= !sim_log_tree_contains(
-                rec->tree, r->tip, sim_rec_tip_before(rec, at));
-            found.shows_commit |= r->view.commit_index > 0;
-            found.uses_commit |= r->n_applied > 0;
-            found.commits_all &= r->view.commit_index >= r->view.last.index;
-        }
-    }
-    for (size_t i = 0; i < rec->n_messages; i++) {
-        const struct sim_message *message = &rec->messages[i].message;
-        found.uses_commit |= message->commit_index > 0;
-        found.refuses |=
-            !message->granted && (message->kind == SIM_MESSAGE_VOTE_RESPONSE ||
-                                  sim_rec_is_follower_response(message));
-    }
-    return found;
-}
-
-/* Returns whether the message grants a vote that its sender does not show. */
-static bool is_empty_grant(const struct sim_recorder *rec,
-                           const struct rec_message *sent)
-{
-    return sent != NULL && sent->message.kind == SIM_MESSAGE_VOTE_RESPONSE &&
-           sim_rec_get(rec, sent->made)->view.hard_state.vote != sent->to;
-}
-
-/* `sent` is the blamed message, or NULL. */
-static bool doubts_first_use(const struct sim_recorder *rec,
-                             const struct sim_blame *blame,
-                             const struct rec_message *sent,
-                             struct sim_text *text)
-{
-    struct precedents seen = find_precedents(rec, blame->step);
-    if (blames(blame, "logs_what_is_asked") && !seen.has_accepted) {
-        return report(text, "propose(), and how it saves entries",
-                      "The first command that node %u accepts is not saved as "
-                      "it was sent, at the index that it names",
-                      blame->node);
-    }
-    if (rec->check == SIM_CHECK_APPLIED_OUT_OF_ORDER && !seen.has_applied) {
-        return report(text, "how it applies entries, also empty ones",
-                      "The first entry that node %u applies has a wrong index",
-                      blame->node);
-    }
-    if (blames(blame, "applies_committed") && !seen.shows_commit) {
-        return report(
-            text, "inspect()",
-            "Node %u applies an entry, but no node has shown a commit",
-            blame->node);
-    }
-    if (blames(blame, "conflict_is_deleted") && !seen.deletes) {
-        return report(text, "how it replaces and deletes entries",
-                      "No node has deleted a saved entry in this run");
-    }
-    if (!seen.refuses &&
-        (blames(blame, "consistency_check") || is_empty_grant(rec, sent))) {
-        return report(text, "how it summarizes a refusal",
-                      "No node has refused a request in this run");
-    }
-    return seen.shows_commit && seen.commits_all && !seen.uses_commit &&
-           report(text, "inspect(), and how it saves entries",
-                  "Node %u shows a commit that it has neither applied nor sent",
-                  blame->node);
-}
-
 /* --- the whole ------------------------------------------------------------ */
 
 void sim_why_doubt(const struct sim_recorder *rec,
@@ -407,12 +323,11 @@ void sim_why_doubt(const struct sim_recorder *rec,
     /* The rest is about the functions of a shared object. If its messages leave
      * late, they need not fit the state of their step. */
     const struct sim_traits *traits = &rec->machines[blame->node].traits;
-    if (traits->lacks_adapter ||
-        (!traits->exempt.late_outputs &&
-         (doubts_request(rec, record, blame, &text) ||
-          doubts_restore(sim_rec_get(rec, record), &text) ||
-          doubts_first_messages(rec, &text)))) {
+    if (traits->lacks_adapter || traits->exempt.late_outputs) {
         return;
     }
-    doubts_first_use(rec, blame, sent, &text);
+    if (!doubts_request(rec, record, blame, &text) &&
+        !doubts_restore(sim_rec_get(rec, record), &text)) {
+        doubts_first_messages(rec, &text);
+    }
 }

@@ -1,4 +1,5 @@
-Mistakes in an adapter, whose library is correct. No report may mark a line of the library without saying that the adapter may be the cause.
+Mistakes in an adapter, whose library is correct. Each makes what a node says differ from what it has, so no report may mark a line
+of the library without saying that the adapter may be the cause.
 
 A row has a name, a scenario, and the mistake as a script for sed. The first doubt of each report is printed.
 
@@ -52,7 +53,6 @@ A row has a name, a scenario, and the mistake as a script for sed. The first dou
   > no-position restarts.json /\.place =/d
   > term restarts.json s/= m->term/= m->log_term/
   > never-granted restarts.json /\.granted =/d
-  > always-granted test/churn s/= m->ok/= true/
   > match restarts.json s/= m->log_index/& + 1/
   > low-match restarts.json s/= m->log_index/= m->log_index \/ 2/
   > entries restarts.json /\.n_entries =/d
@@ -66,7 +66,6 @@ A row has a name, a scenario, and the mistake as a script for sed. The first dou
   no-position: An append_request of node N ends at index N, but its receiver gets entry N from it
   term: Node N asks for votes in term N, but shows term N and a vote for node N
   never-granted: The first vote_response of node N refuses node N the vote, but its sender shows term N and a vote for node N
-  always-granted: No node has refused a request in this run
   match: The first append_response of node N acknowledges index N, but its saved log ends with entry N of term N
   low-match: The first append_response of node N acknowledges index N, but its saved log ends with entry N of term N
   entries: An append_request of node N ends at index N, but its receiver gets entry N from it
@@ -74,20 +73,14 @@ A row has a name, a scenario, and the mistake as a script for sed. The first dou
   kinds: Node N sends its first append_request, but shows the role candidate
   kinds-by-cast: Node N sends its first vote_request, but shows the role follower
 
-## inspect() or propose() is wrong (all)
+## inspect() is wrong (all)
 
   $ example <<'END'
   > role restarts.json s/roles\[raft->role\]/raft->role/
   > vote restarts.json s/raft->voted_for/raft->leader/
-  > high-commit restarts.json s/= raft->commit_index/= raft->last_index/
-  > no-commit restarts.json s/= raft->commit_index/= 0/
-  > index restarts.json s/return raft_submit(.*)/& > 0/
   > END
   role: Node N sends its first vote_request, but shows the role pre-candidate
   vote: Node N starts with term N and no vote, but its disk has term N and a vote for node N
-  high-commit: Node N shows a commit that it has neither applied nor sent
-  no-commit: Node N applies an entry, but no node has shown a commit
-  index: The first command that node N accepts is not saved as it was sent, at the index that it names
 
 ## A call is not passed on as it came (all)
 
@@ -95,26 +88,15 @@ A row has a name, a scenario, and the mistake as a script for sed. The first dou
   > #include "sim/library.h"
   > static void skip() {}
   > static void only_term(void *n, uint64_t t, uint32_t v) { sim_adapter_save_vote(n, t, 0); }
-  > static void only_commands(void *n, uint64_t i, uint64_t t, const void *c, size_t s) { if (s) sim_adapter_apply(n, i, t, c, s); }
-  > static void from_zero(void *n, uint64_t i, uint64_t t, const void *c, size_t s) { sim_adapter_apply(n, i - 1, t, c, s); }
-  > static void at_end(void *n, uint64_t i, uint64_t t, const void *c, size_t s) {
-  >   sim_adapter_save_entry(n, ((struct sim_adapter *)n)->answers.end + 1, t, c, s);
-  > }
   > END
   $ example <<'END'
   > no-vote restarts.json s/sim_adapter_save_vote/(void *)skip/
   > only-term restarts.json s/sim_adapter_save_vote/only_term/
   > no-entry restarts.json s/sim_adapter_save_entry/(void *)skip/
-  > no-truncation test/churn s/sim_adapter_save_entry/at_end/
-  > only-commands restarts.json s/sim_adapter_apply/only_commands/
-  > from-zero restarts.json s/sim_adapter_apply/from_zero/
   > END
   no-vote: In the first election, node N shows term N and a vote for node N, but its disk has term N and no vote
   only-term: In the first election, node N shows term N and a vote for node N, but its disk has term N and no vote
   no-entry: The first append_response of node N acknowledges index N, but its saved log is empty
-  no-truncation: No node has deleted a saved entry in this run
-  only-commands: The first entry that node N applies has a wrong index
-  from-zero: The first entry that node N applies has a wrong index
 
 ## Snapshots are connected wrongly (all)
 

@@ -73,9 +73,6 @@ It stays that short with many findings and long names, and its last line keeps t
       Exactly Once (dissertation, 6.3) was violated at 0.008095 s: the log of node
       1 has a command as entry 3 of term 1, but no leader accepted one from a
       client at that position.
-      The first command that node 1 accepts is not saved as it was sent, at the
-      index that it names. The adapter may be the cause: check propose(), and how
-      it saves entries.
   
   Repeat: raftsim run test/churn --seed 1 --node ./logged-twice.so --portable
   Saved in raftsim-failures/churn-1.json
