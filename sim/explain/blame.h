@@ -18,14 +18,13 @@ enum sim_state_change_kind {
     SIM_STATE_CHANGE_APPLY,    /* It applied entries to its state machine. */
     SIM_STATE_CHANGE_SEND,     /* It sent a message to another node. */
     SIM_STATE_CHANGE_RAISE,    /* The node's code raised an exception. */
-    SIM_STATE_CHANGE_RESPONSE, /* A wrong answer; may be only a symptom. */
+    SIM_STATE_CHANGE_RESPONSE, /* A reply, which is only a symptom. */
     SIM_STATE_CHANGE_KINDS
 };
 
 /* Something that a node did. `value` depends on the kind. TERM, VOTE, ROLE: the
  * new one. COMMIT, SNAPSHOT: the new index. APPEND, TRUNCATE, APPLY: the first
- * index affected. SEND, RESPONSE: which of the step's messages or answers it
- * is, counted from 0. */
+ * index affected. SEND: which of the step's messages it is, counted from 0. */
 struct sim_state_change {
     enum sim_state_change_kind kind;
     uint64_t value;
@@ -87,8 +86,6 @@ struct sim_blame {
     /* The node applied an index too early, so the first statement that applied
      * it is blamed, and not the last. */
     bool applied_early;
-    uint32_t client; /* For a RESPONSE change: the client that got it. */
-    bool is_read;    /* Whether that response was to a read. */
 
     /* A related message, so that the statement that sent it is shown too.
      * With `was_lost`, `node` sent it before the change was durable. With a
@@ -134,10 +131,9 @@ void sim_why_blame(const struct sim_recorder *rec,
 
 /* Refines the result of sim_why_blame() by the failed check's values. It blames
  * a snapshot with a wrong term or, if no step is blamed yet, a wrong apply,
- * commit or acknowledgement, or a wrong answer to a client. */
+ * commit or acknowledgement. */
 void sim_why_blame_harm(const struct sim_recorder *rec,
                         const struct sim_evidence *evidence,
-                        const struct sim_clients *clients,
                         struct sim_blame *blame);
 
 #endif

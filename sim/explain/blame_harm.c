@@ -11,23 +11,6 @@ static void blame_change(const struct sim_recorder *rec, uint32_t record,
     blame__locate_changes(rec, record, blame);
 }
 
-static void blame_response(const struct sim_recorder *rec,
-                           const struct rec_result *result,
-                           struct sim_blame *blame)
-{
-    const struct rec_result *first = result;
-    while (first > rec->results && first[-1].record == result->record) {
-        first--;
-    }
-    blame_change(rec, result->record,
-                 (struct sim_state_change){SIM_STATE_CHANGE_RESPONSE,
-                                           (uint64_t)(result - first)},
-                 blame);
-    blame->from_step = blame->step;
-    blame->client = result->client;
-    blame->is_read = result->is_read;
-}
-
 /* Notes the last message that may have brought a wrong snapshot. */
 static void add_sender(const struct sim_recorder *rec,
                        const struct sim_evidence *evidence,
@@ -99,7 +82,6 @@ static void blame_acknowledgement(const struct sim_recorder *rec,
 
 void sim_why_blame_harm(const struct sim_recorder *rec,
                         const struct sim_evidence *evidence,
-                        const struct sim_clients *clients,
                         struct sim_blame *blame)
 {
     if (rec->check == SIM_CHECK_SNAPSHOT_HAS_WRONG_TERM) {
@@ -127,12 +109,5 @@ void sim_why_blame_harm(const struct sim_recorder *rec,
     } else if (blame->node == SIM_NONE &&
                rec->check == SIM_CHECK_ACKNOWLEDGED_TO_NON_LEADER) {
         blame_acknowledgement(rec, blame);
-    } else if (blame->node == SIM_NONE &&
-               rec->check == SIM_CHECK_NO_VALID_ORDER) {
-        const struct rec_result *result =
-            why__find_wrong_response(rec, clients);
-        if (result != NULL) {
-            blame_response(rec, result, blame);
-        }
     }
 }

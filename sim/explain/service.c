@@ -30,10 +30,9 @@ static uint64_t value_of(const struct sim_history_operation *operation)
                               : operation->request.value;
 }
 
-/* Returns the service's answer, or NULL. */
-static const struct rec_result *
-find_response(const struct sim_recorder *rec,
-              const struct sim_history_operation *operation)
+/* Returns the step in which the service answered, or REC_NONE. */
+static uint32_t find_answer_step(const struct sim_recorder *rec,
+                                 const struct sim_history_operation *operation)
 {
     for (size_t i = rec->n_results; i > 0; i--) {
         const struct rec_result *result = &rec->results[i - 1];
@@ -45,18 +44,10 @@ find_response(const struct sim_recorder *rec,
             r->node == operation->result.node &&
             result->client == operation->client &&
             result->is_read == is_read(operation)) {
-            return result;
+            return result->record;
         }
     }
-    return NULL;
-}
-
-/* Returns the step in which the service answered, or REC_NONE. */
-static uint32_t find_answer_step(const struct sim_recorder *rec,
-                                 const struct sim_history_operation *operation)
-{
-    const struct rec_result *result = find_response(rec, operation);
-    return result != NULL ? result->record : REC_NONE;
+    return REC_NONE;
 }
 
 /* Returns the entry that writes the operation's value, or SIM_NO_TIP. */
@@ -272,14 +263,12 @@ static bool has_harmed_files(const struct sim_recorder *rec,
 }
 
 const char *why__rule_of_service(const struct why_walk *walk,
-                                 const struct sim_linearizability *found,
-                                 const struct rec_result **wrong)
+                                 const struct sim_linearizability *found)
 {
     const struct sim_history_operation *last =
         operation_of(walk, found->window[found->n_window - 1]);
     const char *rule = NULL;
     bool is_guilty = found->smallest && is_read(last);
-    *wrong = is_guilty ? find_response(walk->rec, last) : NULL;
     if (walk->rec->n_results == 0) {
         return NULL;
     }
@@ -291,7 +280,6 @@ const char *why__rule_of_service(const struct why_walk *walk,
         const struct sim_history_operation *operation =
             operation_of(walk, found->window[i]);
         if (reads_refused(walk, operation)) {
-            *wrong = find_response(walk->rec, operation);
             return "A write that is refused must never take effect. If the "
                    "server cannot know that, its answer has to count as "
                    "unknown.";
@@ -299,7 +287,6 @@ const char *why__rule_of_service(const struct why_walk *walk,
         if (!is_premature(walk, operation, last)) {
             continue;
         }
-        *wrong = find_response(walk->rec, operation);
         if (!is_read(operation)) {
             return "A server answers a write with OK only after its entry is "
                    "committed (paper, 5.3). Until then, another leader may "

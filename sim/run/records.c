@@ -97,7 +97,7 @@ void sim_simulation_blame(const struct sim_simulation *simulation,
     if (result->violated) {
         sim_why_blame_harm(simulation->cluster->recorder,
                            sim_checker_evidence(simulation->cluster->checker),
-                           simulation->clients, blame);
+                           blame);
     }
     sim_why_doubt(simulation->cluster->recorder, story, blame);
     if (result->violated && result->violation.property == SIM_PROGRESS) {

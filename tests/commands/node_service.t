@@ -8,7 +8,6 @@ What the Python kit makes of each returned value is tested in tests/kits/python.
   >   pick -o 'The rule [^.(]*' <story
   > }
   $ says() { pick -o "$1" <story | sed 's/[0-9][0-9]*/N/g' | sort -u; }
-  $ places() { says 'answers the [a-z]* of client [0-9]+\. [^:]*'; sed -En 's/^ +> +[0-9]+ +//p' told; }
   $ mistake() { # SED...
   >   sed -i "$@" store.py; refused run "${scenario:-calm.json}" | sed -n "s/^raftsim: --node '[^']*': //p"
   > }
@@ -36,10 +35,12 @@ What the Python kit makes of each returned value is tested in tests/kits/python.
   The rule A leader answers a read only after a majority has confirmed that it still leads
   $ says 'answers the read of client [0-9]+ with [a-z0-9 ]*, as leader [^;]*, though [0-9] has won term [0-9]' | sed 's/no value/vN/'
   answers the read of client N with vN, as leader in term N (committed N), though N has won term N
-  $ places
-  answers the read of client N. The defect may be elsewhere, but its code last wrote to a local socket here
-  with connection, connection.makefile("rwb") as file:
-  return {"value": self.look_up(key)}
+
+The line that answers a client is seldom near the defect, so none is marked.
+
+  $ grep -c '^ *> ' told
+  0
+  [1]
 
 ## A server that reads by lease says so, and its clocks then stay together (all)
 
@@ -80,10 +81,6 @@ A lease that lasts too long is still found.
   $ sed -i 's/Client(self.clients).call(\[key\])/self.raft.execute(key)/' store.py
   $ DEFECT=follower_read explain
   The rule A follower answers a read only after it has asked the leader how far it has to apply the log for that
-  $ places; grep -B1 '^ *> ' told | pick -o 'follower_read'
-  answers the read of client N. The defect may be elsewhere, but its code last returned here
-  return {"value": self.look_up(key)}
-  follower_read
 
 ## A dirty read (all)
 
@@ -98,9 +95,6 @@ A lease that lasts too long is still found.
   The rule A server answers a write with OK only after its entry is committed
   $ says 'answers the write of client [0-9]+ with OK[^;]*; [^,]*, which is never committed'
   answers the write of client N with OK, as leader in term N (committed N); vN is entry N of term N, which is never committed
-  $ places | sed 2d
-  answers the write of client N. The defect may be elsewhere, but its code last wrote to a local socket here
-  return {"ok": True} if is_done else {"error": "failed"}
 
 ## Without read(), reads may be stale, and a lost write is still found (all)
 
@@ -343,9 +337,6 @@ After many right values, that is the server's defect.
   AS EXPECTED
   $ node='./go-store stale' explain
   The rule A leader answers a read only after a majority has confirmed that it still leads
-  $ places
-  answers the read of client N. The defect may be elsewhere, but its code last returned here
-  if strings.HasPrefix(s.log[i].Command, key+"=") { return valueOf(s.log[i].Command), nil }
 
 It may also append and delete.
 

@@ -257,34 +257,6 @@ Test(diagnosis, an_apply_out_of_order)
     EXPECT_ROWS(rows);
 }
 
-Test(diagnosis, the_response_of_a_service)
-{
-    static const struct sim_blame read = {
-        BLAMES(1, {SIM_STATE_CHANGE_RESPONSE, 0})};
-#define ANSWERS DID("answer", 0, 10)
-#define REPLIES DID("return", 0, 30) DID("send", 1, 20)
-    static const struct row rows[] = {
-        {"a call has returned it", &read, {{5, .items = ANSWERS}}, "answer 10"},
-        {"a server has replied",
-         &read,
-         {{5, .items = DID("send", 1, 19) REPLIES ANSWERS DID("send", 1, 21)}},
-         "answer 20, earlier 30"},
-        {"the reply may be that of another answer",
-         &read,
-         {{5, .items = REPLIES ANSWERS DID("answer", 1, 11)}},
-         "answer 10"},
-        {"a send to another node",
-         &read,
-         {{5, .items = DID("send", 2, 20) ANSWERS}},
-         "answer 10"},
-        {"it has no line",
-         &read,
-         {{5, .items = ITEM("answer", "'value':0,", "")}},
-         ""},
-    };
-    EXPECT_ROWS(rows);
-}
-
 Test(diagnosis, what_the_statement_relied_on)
 {
     static const struct sim_blame commit = {

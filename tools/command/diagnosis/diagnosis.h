@@ -43,8 +43,7 @@ struct diagnosis_statement {
     struct diagnosis_location harm;
     /* The `return` of the last boolean call in this statement's function. */
     struct diagnosis_location decision;
-    /* If it applies an entry: where the node applied the one before. If it
-     * answers a client: where its thread had returned just before. */
+    /* If it applies an entry: where the node applied the one before. */
     struct diagnosis_location earlier;
     /* Where a peer sent a misleading message, e.g. a false ack. */
     struct diagnosis_location reply;
@@ -154,7 +153,7 @@ const struct diagnosis_location *
 diagnosis_first_location(const struct diagnosis *diagnosis);
 
 /* Like diagnosis_first_location(), but NULL if the statement only sends a
- * response to a client, because any defect may show there. */
+ * reply, because any defect may show there. */
 const struct diagnosis_location *
 diagnosis_guilty_location(const struct diagnosis *diagnosis);
 

@@ -440,60 +440,7 @@ static void add_earlier_apply(const struct search *search,
     }
 }
 
-/* --- a service's answer --------------------------------------------------- */
-
-/* Returns the last send of the node to itself before the answer. If the test's
- * client code uses the node's own port, that is the reply. Returns NULL if the
- * step has other answers, because the send may then be one of theirs. */
-static const struct traced_event *
-find_own_reply(const struct traced_event *response)
-{
-    const struct traced_event *found = NULL;
-    const struct traced_event *at = response;
-    while (at[-1].what != TRACED_STEP) {
-        at--;
-    }
-    for (; at->what != TRACED_STEP; at++) {
-        if (at->what == response->what && at != response) {
-            return NULL;
-        }
-        if (at->what == SIM_STATE_CHANGE_SEND && at->value == at->step.node &&
-            at->message == UINT64_MAX && at < response) {
-            found = at;
-        }
-    }
-    return found;
-}
-
-/* Blames the statement that answered a client. */
-static void set_response(const struct search *search,
-                         const struct traced_event *response)
-{
-    struct diagnosis *diagnosis = search->diagnosis;
-    const struct traced_event *reply = find_own_reply(response);
-    const struct traced_event *found = has_source(reply) ? reply : response;
-    if (!has_source(found)) {
-        return;
-    }
-    char *text = sim_format(
-        "In step %" PRIu64 ", node %" PRIu32
-        " answers the %s of client %" PRIu32
-        ". The defect may be elsewhere, but its code last %s here",
-        found->step.number, found->step.node,
-        search->blame->is_read ? "read" : "write", search->blame->client,
-        found == reply ? "wrote to a local socket" : "returned");
-    diagnosis->statement = (struct diagnosis_statement){
-        diagnosis__locate(&diagnosis->memory, found, text, LINES_BEFORE_GUILTY,
-                          LINES_AFTER),
-        SIM_STATE_CHANGE_RESPONSE, .step = found->step.number,
-        .preemption = find_preemption(diagnosis, found)};
-    free(text);
-    if (found[-1].what == TRACED_RETURN && has_source(found - 1)) {
-        diagnosis->statement.earlier = diagnosis__locate(
-            &diagnosis->memory, found - 1,
-            "Before that, its thread returned here", LINES_OF_DECISION, 0);
-    }
-}
+/* --- the guilty statement ------------------------------------------------ */
 
 /* Returns the item in which the node has cleared its vote `blame->voted` within
  * the term, or NULL. If a restart lost the vote, a save must have followed. */
@@ -606,10 +553,6 @@ void diagnosis__find_statement(struct diagnosis *diagnosis,
         const struct sim_state_change *change = &blame->changes[i];
         found = find_change(trace, blame->node, blame->from_step,
                             blame->change_step, change, blame->applied_early);
-        if (found != NULL && change->kind == SIM_STATE_CHANGE_RESPONSE) {
-            set_response(&search, found);
-            return;
-        }
         if (!has_source(found)) {
             continue;
         }

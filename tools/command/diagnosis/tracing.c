@@ -73,8 +73,8 @@ static unsigned what_named(const char *name)
         [TRACED_LINK] = "link",         [TRACED_DECIDE] = "decide",
         [TRACED_CATCH] = "catch",       [TRACED_WAIT] = "wait",
         [TRACED_LOCK_HOLDER] = "holds", [TRACED_PANIC] = "panic",
-        [TRACED_PRINT] = "print",       [TRACED_RETURN] = "return",
-        [TRACED_PREEMPTION] = "held",   [TRACED_LOOK] = "look",
+        [TRACED_PRINT] = "print",       [TRACED_PREEMPTION] = "held",
+        [TRACED_LOOK] = "look",
     };
     unsigned what = sim_state_change_named(name);
     while (what >= SIM_STATE_CHANGE_KINDS && what < TRACED_OTHER &&

@@ -14,7 +14,6 @@ enum {
     TRACED_RENAME,                         /* A file is renamed. */
     TRACED_LINK,                           /* A file gets a second name. */
     TRACED_DECIDE,      /* A function of the Raft returns a boolean. */
-    TRACED_RETURN,      /* The last return before a node answers. */
     TRACED_CATCH,       /* An exception is caught. */
     TRACED_WAIT,        /* A thread is blocked. */
     TRACED_LOCK_HOLDER, /* A thread holds the lock just waited for. */
@@ -36,8 +35,8 @@ struct traced_event {
     struct traced_step step;
     unsigned what; /* TRACED_..., or an enum sim_state_change_kind. */
     /* By `what`: the new term, vote, role, commit or snapshot index; the first
-     * index appended, truncated or applied; a send's receiver; an answer's
-     * position; 1 for a wait at a lock, a caught network error, or a crash
+     * index appended, truncated or applied; a send's receiver;
+     * 1 for a wait at a lock, a caught network error, or a crash
      * whose text says what the node does ("aborts"). */
     uint64_t value;
     uint64_t message; /* A send's position in its step, from 0. */

@@ -227,16 +227,11 @@ func (m *marker) markReturns(body *ast.BlockStmt, mark string) {
 	})
 }
 
-// markResults marks each return of a function with a result. A single bool result is traced as a
-// decision.
+// markResults marks each return of a function whose result is one bool, as a decision.
 func (m *marker) markResults(function *ast.FuncType, body *ast.BlockStmt) {
-	mark := "ReturnsValue"
-	if count := function.Results.NumFields(); count == 0 {
-		return
-	} else if count == 1 && fmt.Sprint(function.Results.List[0].Type) == "bool" {
-		mark = "ReturnsBool"
+	if function.Results.NumFields() == 1 && fmt.Sprint(function.Results.List[0].Type) == "bool" {
+		m.markReturns(body, "ReturnsBool")
 	}
-	m.markReturns(body, mark)
 }
 
 // markHandler marks a function that looks like an RPC handler: func(args, *reply), with at most one

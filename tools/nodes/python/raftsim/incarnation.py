@@ -234,7 +234,6 @@ class Incarnation:  # runs the user's Node, and answers each input with one outp
         if pipe.is_traced:
             self.tracer = self.tracer or Tracer(self.observer, self.preemptor)
             self.tracer.begin()
-            self.service.after_ok = self.tracer.note_response
         elif self.tracer is not None:
             self.tracer.end()
 

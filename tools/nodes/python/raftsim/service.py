@@ -5,7 +5,6 @@ decides what the values in the result of a read mean.
 """
 
 import reprlib
-from collections.abc import Callable
 from typing import Any
 
 from . import methods, problems
@@ -68,7 +67,6 @@ class Service:  # runs write(), read(), append(), delete() and compact()
         self.results: list[Json] = []  # the results of ended calls, not yet reported
         self.has_lists = "append" in calls_of(type(self.node))  # reads may give lists
         self.is_compacting = False  # whether a call of the user's compact() is running
-        self.after_ok: Callable[[], None] = lambda: None  # called after each "ok" result
 
     def take(self, event: Json) -> None:
         """Takes the input "snapshot", or a client's call."""
@@ -109,8 +107,6 @@ class Service:  # runs write(), read(), append(), delete() and compact()
 
     def add(self, event: Json, result: Json) -> None:  # queues the call's result
         self.results.append({"id": event["id"], **result})
-        if result["outcome"] == "ok":
-            self.after_ok()
 
     def report(self, output: Json) -> None:  # moves queued results into `output`
         if self.results:

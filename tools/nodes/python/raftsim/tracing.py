@@ -18,8 +18,7 @@ from typing import Any, NamedTuple
 
 from . import waits
 from .descriptors import table
-from .frames import (GLUE, Location, exception_item, is_raft_frame, json_of, raft_stack,
-                     walk_up)
+from .frames import Location, exception_item, is_raft_frame, json_of, raft_stack, walk_up
 from .machine import Call, machine
 from .observer import Observer, common_length, role_named
 from .patching import is_library
@@ -92,9 +91,6 @@ class Tracer:  # collects the trace items of each step, through sys.settrace()
         # By the id of a frame: its last line number, ignoring the exit of a `with`,
         # because a return from within that block ends at the line of the `with`.
         self.lines: dict[int, int] = {}
-        # By thread: its last return's stack, and whether the user's Node was the caller.
-        self.returns: dict[int, tuple[list[Location], bool]] = {}
-        self.n_responses = 0  # the OKs to clients in this step
 
     def begin(self) -> None:
         """Turns tracing on from the next thread that runs, unless it is on."""
@@ -111,22 +107,11 @@ class Tracer:  # collects the trace items of each step, through sys.settrace()
     def report(self) -> list[Json]:  # returns and clears the step's items
         self.note_changes()
         items, self.items = self.items[:MAX_ITEMS], []
-        self.returns, self.n_responses = {}, 0
         return items + waits.report()
 
     def note_send(self, node: int) -> None:  # records a message to `node`
         self.note_changes()
-        last = self.returns.get(id(scheduler.current))
-        if node == self.observer.node.me and last is not None:
-            self.items.append({"what": "return", "stack": json_of(last[0])})
         self.add("send", node)
-
-    def note_response(self) -> None:  # records an OK to a client
-        if scheduler.on_resume is not None:
-            stack, is_to_glue = self.returns.pop(id(scheduler.current), ([], False))
-            self.items.append({"what": "answer", "value": self.n_responses,
-                               "stack": json_of(stack if is_to_glue else [])})
-            self.n_responses += 1
 
     def note_call(self, call: Call, result: int) -> None:  # records a file access
         if scheduler.current is scheduler.observer:
@@ -220,23 +205,18 @@ class Tracer:  # collects the trace items of each step, through sys.settrace()
         return self.trace
 
     def note_return(self, frame: FrameType, value: Any) -> None:
-        code, caller = frame.f_code, frame.f_back
+        code = frame.f_code
         line = self.lines.pop(id(frame), frame.f_lineno)
-        if code.co_name.startswith("<"):
+        if code.co_name.startswith("<") or type(value) is not bool:
             return
         stack = raft_stack(frame)
         if frame.f_lineno in lines_of_with(code):
             stack[0] = code, line
-        if current_opname(frame).startswith("RETURN_"):
-            self.returns[id(scheduler.current)] = stack, (
-                caller is not None and caller.f_code.co_filename == GLUE
-                and not is_raft_frame(caller))
         # A loop may ask often, so only the last result at each location is kept.
-        if type(value) is bool:
-            item = {"what": "decide", "stack": json_of(stack)}
-            if item in self.items:
-                self.items.remove(item)
-            self.items.append(item)
+        item = {"what": "decide", "stack": json_of(stack)}
+        if item in self.items:
+            self.items.remove(item)
+        self.items.append(item)
 
     def note_exception(self, frame: FrameType, error: BaseException, trace: Any) -> None:
         if isinstance(error, NON_ERROR_TYPES) or type(error).__name__ == "CancelledError":

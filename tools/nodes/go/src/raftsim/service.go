@@ -6,8 +6,6 @@ package raftsim
 import (
 	"errors"
 	"fmt"
-
-	"raftsim/tracing"
 )
 
 // ErrRefused is for Put, Append and Delete, if the write can never take effect. raftsim checks
@@ -93,8 +91,6 @@ func (n *Node) addResult(in *input, name, value string, err error) {
 	}
 	if err != nil {
 		r = result{ID: in.ID, Outcome: "unknown", Reason: fmt.Sprintf("%s returned %q", name, err)}
-	} else {
-		tracing.Responds()
 	}
 	if errors.Is(err, ErrRefused) {
 		r.Outcome, r.Leader = "refused", n.step.reported.state.Leader

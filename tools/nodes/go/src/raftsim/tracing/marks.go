@@ -49,13 +49,6 @@ func ReturnsBool(line int) {
 	}
 }
 
-// ReturnsValue precedes each return of any other function with a result.
-func ReturnsValue(line int) {
-	if isTracing {
-		returnsValue(line)
-	}
-}
-
 // Locked follows a call of Lock, even if tracing is off. The location is "LINE FUNCTION FILE".
 func Locked(location string) { setLockLocation(location) }
 
@@ -99,34 +92,9 @@ const maxDecisions = 1000
 
 //go:noinline
 func returnsBool(line int) { // records the return as a decision
-	returnsValue(line)
 	withoutEffects(func() {
 		if stack := currentStack(line); len(stack) > 1 && len(items) < maxDecisions {
 			add(Item{What: "decide", Stack: stack})
-		}
-	})
-}
-
-// results has the stack of each goroutine's last return statement, ignoring calls nested in that
-// statement.
-var results map[uint64][]frame
-
-// maxReturns is the number of returns in a step after which responses are not attributed to a
-// statement.
-const maxReturns = 1 << 16
-
-var nReturns int // the returns in this step so far
-
-//go:noinline
-func returnsValue(line int) { // updates results
-	withoutEffects(func() {
-		if nReturns++; nReturns > maxReturns {
-			results = nil
-			return
-		}
-		last, stack := results[Goroutine()], currentStack(line)
-		if depth := len(stack) - len(last); last == nil || depth <= 0 || stack[depth] != last[0] {
-			results[Goroutine()] = stack
 		}
 	})
 }

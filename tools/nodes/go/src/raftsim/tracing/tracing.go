@@ -28,11 +28,10 @@ type Item struct {
 }
 
 var (
-	isTracing  bool           // whether the step is traced; false while peeking is true
-	peeking    bool           // tracing is reading the Raft's state
-	items      []*Item        // the step's trace so far
-	nResponses int64          // the calls of Responds in this step
-	applyCh    unsafe.Pointer // the channel of SetApplyChannel
+	isTracing bool           // whether the step is traced; false while peeking is true
+	peeking   bool           // tracing is reading the Raft's state
+	items     []*Item        // the step's trace so far
+	applyCh   unsafe.Pointer // the channel of SetApplyChannel
 )
 
 // withoutEffects runs this package's own work so that the step goes on as it would have.
@@ -59,7 +58,7 @@ func Begin() {
 	isTracing = true
 	withoutEffects(func() {
 		setChannel(applyCh, make([]uintptr, maxCalls))
-		handlers, results = map[uint64]*handler{}, map[uint64][]frame{}
+		handlers = map[uint64]*handler{}
 		look(noStatement)
 		if lastPreemption.usesChannel {
 			notePreemption()
@@ -159,15 +158,6 @@ func notePreemption() {
 
 // ForgetPreemption keeps the last preemption out of later traces.
 func ForgetPreemption() { lastPreemption.count = 0 }
-
-// Responds notes that the goroutine's Put or Get has succeeded.
-func Responds() {
-	withoutEffects(func() {
-		// Without a stack, End would leave the item out.
-		add(Item{What: "answer", Value: nResponses, Stack: append([]frame{}, results[Goroutine()]...)})
-		nResponses++
-	})
-}
 
 // Accesses notes what ("read", "write", "sync" or "look") is done to the file name, unless that
 // is "".
