@@ -41,6 +41,13 @@ struct sim_mistake {
     const char *harm;   /* A sentence for the statement of the breach. */
 };
 
+/* Acknowledgements of an older term, for the index that a leader commits
+ * without a majority. raftsim does not see whether the leader counts them. */
+struct sim_old_acks {
+    struct sim_set senders; /* None has acknowledged the index in this term. */
+    uint64_t last_step;     /* In which the last one arrived; 0 without one. */
+};
+
 /* The main cause of a stall. */
 struct sim_stall_summary {
     char text[320]; /* A sentence, or empty. */
@@ -96,9 +103,9 @@ struct sim_blame {
     uint64_t reply_step; /* The step that made it. */
 
     struct sim_mistake mistake;
-    /* The last step in which a leader that commits without a majority received
-     * an older term's acknowledgement in place of a missing one, or 0. */
-    uint64_t old_reply_step;
+    /* Those that arrived since the node's start, before it led its term, and
+     * those that arrived while it led. */
+    struct sim_old_acks acks_before_term, acks_in_term;
 
     /* The term and vote that the node forgot, by voting again or by a restart;
      * else all zero. A kit may not show that the node has cleared the vote, so

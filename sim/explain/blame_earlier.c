@@ -2,7 +2,6 @@
  * save, cast a second vote, or took a misleading reply. */
 #include <string.h>
 
-#include "sim/base/numbers.h"
 #include "sim/configuration.h"
 #include "sim/explain/blame_internal.h"
 
@@ -74,16 +73,30 @@ static void add_vote_of_candidate(const struct sim_recorder *rec,
     }
 }
 
-static void add_old_acknowledgement(const struct sim_recorder *rec,
-                                    uint32_t record, struct sim_blame *blame)
+static void add_old_acknowledgements(const struct sim_recorder *rec,
+                                     uint32_t record, struct sim_blame *blame)
 {
-    const struct sim_set acknowledged = sim_rec_acknowledged(
-        rec, record, sim_rec_get(rec, record)->view.commit_index);
-    for (uint32_t node = 1; node <= rec->n; node++) {
-        uint32_t at = sim_rec_find_old_acknowledgement(rec, record, node);
-        if (at != REC_NONE && !sim_set_has(&acknowledged, node)) {
-            blame->old_reply_step =
-                sim_max(blame->old_reply_step, sim_rec_get(rec, at)->step);
+    const struct sim_view *view = &sim_rec_get(rec, record)->view;
+    uint64_t term = view->hard_state.term;
+    const struct sim_set acknowledged =
+        sim_rec_acknowledged(rec, record, view->commit_index);
+    for (uint32_t at = record; sim_rec_get(rec, at)->kind == REC_STEP;
+         at = sim_rec_get(rec, at)->before) {
+        const struct rec_message *sent = sim_rec_input(rec, at);
+        if (sent == NULL || !sim_rec_is_acknowledgement(&sent->message) ||
+            sent->message.term >= term ||
+            sent->message.match_index < view->commit_index ||
+            sim_set_has(&acknowledged, sent->from)) {
+            continue;
+        }
+
+        const struct sim_view before = sim_rec_view_before(rec, at);
+        struct sim_old_acks *acks = sim_rec_has_role(&before, SIM_LEADER, term)
+                                        ? &blame->acks_in_term
+                                        : &blame->acks_before_term;
+        sim_set_add(&acks->senders, sent->from);
+        if (acks->last_step == 0) {
+            acks->last_step = sim_rec_get(rec, at)->step;
         }
     }
 }
@@ -99,6 +112,6 @@ void blame__add_earlier(const struct sim_recorder *rec,
     } else if (strcmp(blame->rule, "one_vote") == 0) {
         add_vote_of_candidate(rec, breach->record, blame);
     } else if (strcmp(blame->rule, "majority_commits") == 0) {
-        add_old_acknowledgement(rec, breach->record, blame);
+        add_old_acknowledgements(rec, breach->record, blame);
     }
 }

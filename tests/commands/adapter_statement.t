@@ -167,12 +167,18 @@ No rule covers the next two failures, but the violated check names an act of one
 
   $ example 's/role != LEADER || reply->term != raft->term/role != LEADER/' && build -g my_*.c
   $ raftsim explain test/leads-again --portable --node ./my.so | unwrap |
-  >   pick -o 'acknowledges entries|receives AppendEntries reply|answered for an older term|checks the term|if .raft->role != LEADER.' | uniq
+  >   pick -o 'acknowledges entries|receives AppendEntries reply|answered for an older term|While it led this term|if .raft->role != LEADER.' | uniq
   acknowledges entries
   receives AppendEntries reply
   answered for an older term
-  checks the term
+  While it led this term
   if (raft->role != LEADER)
+
+## An acknowledgement that a leader keeps from its earlier term is named too (all)
+
+  $ example 's/raft->servers\[id\] = (struct.*/raft->servers[id].next_index = last + 1; raft->servers[id].has_voted = false;/' && build -g my_*.c
+  $ raftsim explain test/leads-again --portable --node ./my.so | unwrap | pick -o 'Before it led this term[^.:]*'
+  Before it led this term, it got an older term's acknowledgement of that index from node *, last in step * (glob)
 
 ## A term that is never saved is traced to where it was adopted, and keeps its identity (all)
 

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/configuration.h"
 #include "sim/node.h"
 #include "sim/rules/rules.h"
 #include "tools/command/diagnosis/internal.h"
@@ -68,19 +69,21 @@ static void add_sentence(struct diagnosis *diagnosis, char *sentence)
     free(sentence);
 }
 
-static void name_old_reply(struct diagnosis *diagnosis, uint64_t step)
+static void name_old_acks(struct diagnosis *diagnosis, const char *when,
+                          const struct sim_old_acks *acks)
 {
-    struct diagnosis_location *location = &diagnosis->statement.location;
-    add_sentence(
-        diagnosis,
-        sim_format(
-            "It received an acknowledgement of an older term in step %" PRIu64
-            ", so see whether its handler checks the term",
-            step));
-    if (location->n_frames > 1) {
-        diagnosis__read_source(&diagnosis->memory, &location->frames[1],
-                               LINES_OF_HANDLER, 0);
+    if (acks->last_step == 0) {
+        return;
     }
+
+    char senders[SIM_CONFIGURATION_TEXT_SIZE];
+    sim_set_describe(&acks->senders, senders);
+    add_sentence(diagnosis,
+                 sim_format("%s it led this term, it got an older term's "
+                            "acknowledgement of that index from node%s %s, "
+                            "last in step %" PRIu64,
+                            when, sim_set_count(&acks->senders) > 1 ? "s" : "",
+                            senders, acks->last_step));
 }
 
 void diagnosis__qualify_statement(struct diagnosis *diagnosis,
@@ -101,8 +104,12 @@ void diagnosis__qualify_statement(struct diagnosis *diagnosis,
             sim_format("This may only be where the harm shows, because %s",
                        reason));
     }
-    if (blame->old_reply_step > 0) {
-        name_old_reply(diagnosis, blame->old_reply_step);
+    name_old_acks(diagnosis, "Before", &blame->acks_before_term);
+    name_old_acks(diagnosis, "While", &blame->acks_in_term);
+    if (blame->acks_in_term.last_step > 0 && statement->location.n_frames > 1) {
+        diagnosis__read_source(&diagnosis->memory,
+                               &statement->location.frames[1], LINES_OF_HANDLER,
+                               0);
     }
 }
 
