@@ -190,8 +190,7 @@ static bool commits_by_minority(const struct rule_step *s)
             sim_set_has_majority(&set, &members->voters) ? "the old"
                                                          : "the new");
     }
-    sim_text_put(s->how, ", which is not a majority of ");
-    sim_rec_add_voters(s->how, members);
+    rules__report_minority(s->how, members);
     if (s->is_shown) {
         report_old_acknowledgements(s, &set);
     }
@@ -316,6 +315,9 @@ static bool commits_beyond_request(const struct rule_step *s)
     if (index > s->after->last.index) {
         return rules__report(s->how, ", though its log ends at %" PRIu64,
                              s->after->last.index) &&
+               sim_show_headline(s->evidence,
+                                 "Node %u commits beyond the end of its log",
+                                 s->r->node) &&
                sim_show_index(s->evidence, "it commits", index) &&
                sim_show_entry(s->evidence, "its log ends with", s->after->last);
     }
@@ -467,12 +469,12 @@ static const struct sim_rule rules[] = {
      .step = commits_old_term, .off_with = SIM_OFF_LATE_COMMITS},
     {"applies_committed", SIM_SAFETY, REC_FACT_APPLY,
      "A server applies an entry only once it is committed (paper, 5.3).",
-     .fault = "applies an entry that is not committed",
+     .fault = "applies an entry beyond its commit index",
      .step = applies_uncommitted, .off_with = SIM_OFF_HIDES_COMMIT},
     {"snapshot_of_applied", SIM_SAFETY, REC_FACT_SNAPSHOT,
      "A server's snapshot covers only entries that it has applied "
      "(dissertation, 5.1).",
-     .fault = "puts uncommitted entries in a snapshot",
+     .fault = "takes a snapshot beyond its commit index",
      .step = snapshots_uncommitted,
      .by_states = rules__compacts_without_leader},
     {"snapshot_is_replay", SIM_SAFETY, REC_FACT_SNAPSHOT,

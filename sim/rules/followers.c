@@ -206,7 +206,7 @@ static bool restarts_timer(const struct rule_step *s)
            rules__report(s->how, ", and waits anew for a leader, though it %s",
                          rules__grants(s, SIM_MESSAGE_PRE_VOTE_RESPONSE)
                              ? "only granted a pre-vote"
-                             : "refused the vote") &&
+                             : "granted no vote") &&
            sim_show_duration(s->evidence, "its timer now runs",
                              s->r->deadline_us - s->r->local_us) &&
            sim_show_text(s->evidence, "it granted",
@@ -277,7 +277,7 @@ static const struct sim_rule rules[] = {
      "timeout grants no vote and no pre-vote, unless that leader transfers its "
      "leadership (dissertation, 4.2.3 and 9.6). Leases rely on that, also "
      "across crashes (6.4.1).",
-     .fault = "votes although it has just heard a leader",
+     .fault = "supports a candidate although it has just heard a leader",
      .step = ignores_leader, .leases_rely = true,
      .off_with = SIM_OFF_TICKS | SIM_OFF_NO_MESSAGE_READ},
     {"pre_vote_for_newer_log", SIM_AVAILABILITY, REC_FACT_VIOLATION,
@@ -289,7 +289,7 @@ static const struct sim_rule rules[] = {
     {"timer_runs_on", SIM_AVAILABILITY, REC_FACT_VIOLATION,
      "A follower's election timeout starts again only when it hears from the "
      "current leader or grants a vote (paper, Figure 2).",
-     .fault = "restarts its election timer without a leader",
+     .fault = "restarts its election timer without granting a vote",
      .step = restarts_timer,
      .off_with = SIM_OFF_TICKS | SIM_OFF_NO_MESSAGE_READ},
     {"campaigns_when_told", SIM_AVAILABILITY, REC_FACT_ROLE,

@@ -54,6 +54,11 @@ extern const struct sim_rule_group rules__votes, rules__log, rules__commit,
 bool rules__report(struct sim_text *how, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
+/* Appends ", which is not a majority of voters 1, 2, 3" to `how`. `members` is
+ * NULL if they are not known. */
+void rules__report_minority(struct sim_text *how,
+                            const struct sim_configuration *members);
+
 static inline bool rules__receives(const struct rule_step *s,
                                    enum sim_message_kind kind)
 {

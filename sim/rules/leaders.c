@@ -137,7 +137,7 @@ static bool defers_too_long(const struct rule_step *s, bool after_transfer)
                s->r->input == SIM_INPUT_SESSION ? "sessions" : "commands",
                sim_seconds(since_us).text,
                after_transfer ? "the transfer of its leadership failed long ago"
-                              : "nothing else is under way") &&
+                              : "all of its log is committed") &&
            sim_show_duration(s->evidence, "requests put off for", since_us) &&
            sim_show_duration(s->evidence, "longest election timeout",
                              rules__longest_timeout_us(s)) &&
@@ -182,13 +182,14 @@ static bool never_transfers(const struct rule_step *s)
             return false;
         }
         if (step->local_us - r->local_us > grace_period_us(s)) {
-            return rules__report(s->how,
-                                 ", and accepts to transfer its leadership to "
-                                 "%u, but never tells it to campaign, though "
-                                 "that has the whole log",
-                                 r->rare->transfer_to) &&
+            return rules__report(
+                       s->how,
+                       ", and accepts to transfer its leadership to "
+                       "%u, but does not tell it to campaign in time, though "
+                       "that has the whole log",
+                       r->rare->transfer_to) &&
                    sim_show_text(s->evidence, "it tells that one to campaign",
-                                 "never") &&
+                                 "not in time") &&
                    sim_show_node(s->evidence, "it accepts a transfer to",
                                  r->rare->transfer_to) &&
                    sim_show_entry(s->evidence, "which has acknowledged",
@@ -307,10 +308,11 @@ static bool leads_after_removal(const struct rule_step *s)
     sim_show_index(s->evidence, "committed with", index);
     sim_show_duration(s->evidence, "it has led on for",
                       r->local_us - sim_rec_get(rec, at)->local_us);
-    sim_text_put(s->how, ", and leads on, though it is not among the voters (");
-    sim_rec_add_voters(s->how, members);
-    return rules__report(s->how, ") since entry %" PRIu64 " was committed",
-                         index);
+    return rules__report(
+        s->how,
+        ", and leads on, though it is not a voter since entry %" PRIu64
+        " was committed",
+        index);
 }
 
 static const struct sim_rule rules[] = {
@@ -320,13 +322,14 @@ static const struct sim_rule rules[] = {
     {"transfer_ends", SIM_AVAILABILITY, REC_FACT_VIOLATION,
      "A leader aborts a transfer of its leadership after about an election "
      "timeout, and takes commands again (dissertation, 3.10).",
-     .fault = "never gives up a failed transfer", .step = transfers_for_ever},
+     .fault = "keeps putting off its clients after a transfer",
+     .step = transfers_for_ever},
     {"transfer_is_carried_out", SIM_AVAILABILITY, REC_FACT_VIOLATION,
      "A leader that transfers its leadership tells the other server to "
      "campaign as soon as that has the leader's whole log (dissertation, "
      "3.10).",
-     .fault = "accepts a transfer, and does nothing", .step = never_transfers,
-     .off_with = SIM_OFF_SOME_MESSAGES_UNREAD},
+     .fault = "accepts a transfer, but does not begin it in time",
+     .step = never_transfers, .off_with = SIM_OFF_SOME_MESSAGES_UNREAD},
     {"steps_down_unheard", SIM_AVAILABILITY, REC_FACT_VIOLATION,
      "A leader steps down if an election timeout passes without answers from a "
      "majority (dissertation, 6.2).",

@@ -152,6 +152,13 @@ static bool skips_consistency_check(const struct rule_step *s)
     sim_show_entry_at(s->evidence, "its log had", s->rec->tree, s->tip_before,
                       prev.index);
     sim_show_entry(s->evidence, "the request follows", prev);
+    if (!rules__grants(s, SIM_MESSAGE_APPEND_RESPONSE) &&
+        sim_log_tree_contains(s->rec->tree, s->tip_before, s->r->tip)) {
+        sim_show_headline(
+            s->evidence,
+            "Node %u deletes entries for a request that does not fit its log",
+            s->r->node);
+    }
     if (changes_log(s)) {
         sim_text_add(
             s->how, ", though the request follows %s, where its own log had %s",
@@ -396,7 +403,8 @@ static const struct sim_rule rules[] = {
      .fault = "deletes entries as the leader", .step = leader_deletes},
     {"consistency_check", SIM_SAFETY, REC_FACT_LOG,
      "A follower rejects new entries if its log has no entry at the preceding "
-     "index with the term that the leader names (paper, 5.3).",
+     "index with the term that the leader names, and keeps the entries before "
+     "that index (paper, 5.3).",
      .fault = "accepts a request that does not fit its log",
      .step = skips_consistency_check, .trusts_position = true,
      .is_exempt = may_save_late, .off_with = SIM_OFF_NO_MESSAGE_READ},
@@ -449,9 +457,9 @@ static const struct sim_rule rules[] = {
     {"logs_what_is_asked", SIM_SAFETY, REC_FACT_LOG,
      "A leader appends a client's command as it was sent, with its session and "
      "number, and appends none that it rejects (dissertation, 6.3).",
-     .fault = "logs what no client asked for",
+     .fault = "logs a request that was not accepted for that index",
      .checks = {{SIM_CHECK_LOGGED_WITHOUT_REQUEST,
-                 ", though no client requested that, or it was rejected"},
+                 ", though no request was accepted for that index"},
                 {SIM_CHECK_LOGGED_DIFFERENT_REQUEST,
                  ", though the client requested something else"}}},
     {"change_as_asked", SIM_SAFETY, REC_FACT_LOG,

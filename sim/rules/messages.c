@@ -190,10 +190,8 @@ static bool transfers_too_early(const struct rule_message *m)
     if (last.index == 0 || sim_set_has(&has, m->sent->to)) {
         return false;
     }
-    return rules__report(
-               m->how,
-               ", which has not acknowledged %s, the last entry in this log",
-               sim_phrase_entry(last).text) &&
+    return rules__report(m->how, ", which has not acknowledged %s",
+                         sim_phrase_entry(last).text) &&
            sim_show_entry(m->evidence, "the target has not acknowledged",
                           last) &&
            sim_show_nodes(m->evidence, "acknowledged by", &has);
@@ -390,7 +388,7 @@ static const struct sim_rule rules[] = {
     {"transfer_to_complete_log", SIM_AVAILABILITY, REC_FACT_MESSAGE,
      "A leader tells a server to campaign only when that server's log is as "
      "long as its own (dissertation, 3.10).",
-     .fault = "transfers to a node that lacks entries",
+     .fault = "transfers to a node that has not acknowledged its log",
      .message = transfers_too_early, .off_with = SIM_OFF_NO_MESSAGE_READ},
     {"durable_first", SIM_SAFETY, REC_FACT_MESSAGE,
      "A server updates its term, vote and log on stable storage before it "

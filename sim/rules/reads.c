@@ -319,6 +319,10 @@ static bool reads_before_own_entry(const struct rule_step *s, uint32_t asked)
                          ", though it has applied no entry of term %" PRIu64
                          ", whose leader confirmed the read",
                          term) &&
+           sim_show_headline(s->evidence,
+                             "Node %u serves a read before it applies an entry "
+                             "of the leader's term",
+                             s->r->node) &&
            sim_show_entry_at(s->evidence, "it has applied up to", s->rec->tree,
                              s->r->tip, s->after->last_applied) &&
            sim_show_term(s->evidence, "confirmed by the leader of", term);
@@ -408,7 +412,7 @@ static bool reads_locally(const struct rule_step *s, uint32_t asked)
     return sim_set_count(&heard) == 1 &&
            rules__report(s->how, ", though it has heard from no other server "
                                  "since the read arrived") &&
-           sim_show_text(s->evidence, "it asked the leader", "no") &&
+           sim_show_text(s->evidence, "the leader has replied", "no") &&
            show_lag(s);
 }
 
@@ -508,8 +512,8 @@ static const struct sim_rule rules[] = {
     {"follower_asks", SIM_SAFETY, REC_FACT_READ_READY,
      "A follower answers a read only after it has asked the leader how far it "
      "has to apply the log for that (dissertation, 6.4).",
-     .fault = "answers a read without asking the leader", .read = reads_locally,
-     .off_with = SIM_OFF_SOME_MESSAGES_UNREAD},
+     .fault = "answers a read without a reply from the leader",
+     .read = reads_locally, .off_with = SIM_OFF_SOME_MESSAGES_UNREAD},
     {"read_after_own_entry", SIM_SAFETY, REC_FACT_READ_READY,
      "A leader serves reads only once an entry of its own term is committed "
      "(dissertation, 6.4).",

@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/check/evidence.h"
 #include "sim/check/survivable.h"
+#include "sim/configuration.h"
 #include "sim/rules/internal.h"
 #include "sim/trace/event.h"
 
@@ -49,6 +50,24 @@ bool rules__report(struct sim_text *how, const char *format, ...)
     sim_text_add_list(how, format, list);
     va_end(list);
     return true;
+}
+
+void rules__report_minority(struct sim_text *how,
+                            const struct sim_configuration *members)
+{
+    sim_text_put(how, ", which is not a majority");
+    if (members == NULL) {
+        return;
+    }
+
+    /* A bare id would read as a count. Other members come with their labels. */
+    sim_text_put(how, " of ");
+    if (!sim_configuration_is_joint(members) &&
+        sim_set_is_empty(&members->witnesses)) {
+        sim_text_put(how, sim_set_count(&members->voters) == 1 ? "voter "
+                                                               : "voters ");
+    }
+    sim_rec_add_voters(how, members);
 }
 
 bool rules__grants(const struct rule_step *s, enum sim_message_kind kind)

@@ -186,11 +186,15 @@ static bool ignores_higher_term(const struct rule_step *s)
 
 static bool forgets_vote_at_start(const struct rule_step *s)
 {
+    bool has_voted = s->r->disk.vote != SIM_NONE;
     return s->after->hard_state.term == s->r->disk.term &&
            s->after->hard_state.vote != s->r->disk.vote &&
-           rules__report(s->how, ", but starts without that vote") &&
-           sim_show_headline(s->evidence, "Node %u restarts without its vote",
-                             s->r->node) &&
+           rules__report(s->how, ", but starts %s",
+                         has_voted ? "without that vote" : "with a vote") &&
+           sim_show_headline(s->evidence, "Node %u restarts %s", s->r->node,
+                             has_voted
+                                 ? "without its vote"
+                                 : "with a vote that is not on its disk") &&
            sim_show_hard_state(s->evidence, "it starts with",
                                s->after->hard_state) &&
            sim_show_hard_state(s->evidence, "its disk has", s->r->disk);
@@ -417,13 +421,22 @@ static bool miscounts_votes(const struct rule_step *s)
     if (sim_set_is_empty(&stale)) {
         show_pre_votes(s, &votes);
     }
-    sim_text_put(s->how, ", which is not a majority of ");
-    sim_rec_add_voters(s->how, members);
+    rules__report_minority(s->how, members);
     report_duplicate_vote(s);
+
+    struct sim_set with_own = votes;
+    sim_set_add(&with_own, s->r->node);
+    if (sim_configuration_is_quorum(members, &with_own)) {
+        sim_show_headline(s->evidence,
+                          "Node %u leads, but shows no vote for itself",
+                          s->r->node);
+    }
     if (!sim_set_is_empty(&stale)) {
         sim_show_way(s->evidence, "votes_of_older_term");
-        sim_show_headline(s->evidence, "Node %u counts votes of an older term",
-                          s->r->node);
+        sim_show_headline(
+            s->evidence,
+            "Node %u leads without a majority, after votes of an older term",
+            s->r->node);
         sim_text_put(s->how, "; ");
         sim_rec_add_set(s->how, &stale);
         sim_text_put(s->how, " answered for an older term");
@@ -515,8 +528,9 @@ static const struct sim_rule rules[] = {
      .step = changes_vote, .message = sends_second_vote},
     {"no_vote_in_new_term", SIM_SAFETY, REC_FACT_ROLE,
      "A server that adopts a new term has not voted in it yet (paper, 5.2).",
-     .fault = "carries a vote into a new term", .step = has_unrequested_vote,
-     .by_states = rules__carries_vote, .off_with = SIM_OFF_LATE_AND_OPAQUE},
+     .fault = "enters a term with a vote that was not requested",
+     .step = has_unrequested_vote, .by_states = rules__carries_vote,
+     .off_with = SIM_OFF_LATE_AND_OPAQUE},
     {"vote_for_newer_log", SIM_SAFETY, REC_FACT_VOTE,
      "A server denies its vote if its own log is more up-to-date than the "
      "candidate's: if it ends with a later term, or with the same term and is "

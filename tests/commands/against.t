@@ -20,7 +20,7 @@
   $ build old "$old_votes" -s; build new "$old_votes; /voted_for == 0/d" -s
   $ sweep old/my.so --against old/my.so --json r.json | pick '^old|^PASSED'; test ! -e raftsim-failures
   raftsim: warning: --against names the build under test, so each failure counts as old
-  old: Node 2 counts votes of an older term (8 runs)
+  old: Node 2 leads without a majority, after votes of an older term (8 runs)
   PASSED: 50 runs; 1 old cause ended 16% of the runs (--node old/my.so)
   $ show r.json "r['verdict'], r['against']['runs'], {f['against']['runs'] for f in r['findings']}"
   passed 8 {'identical'}

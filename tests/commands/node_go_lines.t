@@ -127,7 +127,7 @@ A follower clears its vote whenever it hears from the leader.
 If Start() never succeeds, the log is not found, so neither its terms nor a statement are named.
 
   $ wrong raft.go 's/return r.end(), r.Epoch, true/return r.end(), r.Epoch, false/'; blamed churn
-  Guilty step: Node logs what no client asked for
+  Guilty step: Node logs a request that was not accepted for that index
   $ raftsim explain found/*.json 2>/dev/null | unwrap | pick -o 'entry 1( of term [0-9]+)?' | sort -u
   entry 1
 

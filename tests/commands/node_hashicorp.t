@@ -114,8 +114,8 @@ See scenarios/hashicorp/README.md.
   STILL FAILING in the same way (--node hashicorp)
     The run is identical to the recorded one, byte for byte.
   [1]
-  $ raftsim explain kept/*.json | unwrap | pick -o 'which is not a majority of 1, 2' | uniq
-  which is not a majority of 1, 2
+  $ raftsim explain kept/*.json | unwrap | pick -o 'which is not a majority of voters 1, 2' | uniq
+  which is not a majority of voters 1, 2
   $ [ -n "$(left_out view)" ] || { raftsim view kept/*.json -o page.html >/dev/null 2>&1 && test -s page.html; }
 
 ## A failure is shrunk (all)

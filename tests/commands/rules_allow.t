@@ -94,4 +94,29 @@ A library may also have timeouts of its own. It still has to step down.
   nothing
   $ change "$short"
   $ broken s.json
-  votes although it has just heard a leader
+  supports a candidate although it has just heard a leader
+
+## A headline says what the node did, also where a rule is broken in an unusual way (all)
+
+This follower refuses a request that does not fit, but first deletes what it has not committed.
+
+  $ change 's/^        reply.ok = has_entry.*/& if (!reply.ok \&\& request->log_index <= raft->last_index) {\
+  >     drop_entries(raft, raft->commit_index + 1); cut(raft->config.user, raft->commit_index + 1); }/
+  >   /^#include "my_raft.h"/a void cut(void *, uint64_t);
+  >   /^SIM_EXPORT/a void cut(void *node, uint64_t index) { sim_adapter_truncate(node, index); }'
+  $ broken test/churn
+  deletes entries for a request that does not fit its log
+
+This node has no vote on its disk, and begins with one.
+
+  $ change 's/disk->hard_state.vote)/1)/'
+  $ broken test/churn
+  restarts with a vote that is not on its disk
+
+This sole voter has all the votes that it needs, but it does not note its own.
+
+  $ change 's/raft->voted_for = raft->config.me/raft->voted_for = 0/'
+  $ echo '{"nodes": 1, "duration": "1s"}' >alone.json
+  $ broken alone.json; unwrap <explained | pick -o 'not a majority of [a-z ]*1' | uniq
+  leads, but shows no vote for itself
+  not a majority of voter 1

@@ -100,7 +100,7 @@ The node notes what has been printed when it is started for shrinking, whose fol
   $ await grep -q 'goes on' err; interrupt
   [130]
   $ pick '^(UNSAFE|Repeat|Saved|The search)' <err
-  UNSAFE: Node 1 logs what no client asked for
+  UNSAFE: Node 1 logs a request that was not accepted for that index
   Repeat: raftsim run test/churn --seed 1 --node ./logged-twice.so --portable
   The search goes on for other causes, and the verdict will repeat this one.
   $ mkdir tmp; for quiet in '' -q; do

@@ -69,7 +69,7 @@ It stays that short with many findings and long names, and its last line keeps t
 ## A failed test ends with its cause and a command that works (all)
 
   $ raftsim test --node ./logged-twice.so --runs 1 &>out; sed '/^    In step\|^    No line/,/^$/{/./d}' out; fits 23 <out
-  UNSAFE: Node 1 logs what no client asked for
+  UNSAFE: Node 1 logs a request that was not accepted for that index
       Exactly Once (dissertation, 6.3) was violated at 0.008095 s: the log of node
       1 has a command as entry 3 of term 1, but no leader accepted one from a
       client at that position.

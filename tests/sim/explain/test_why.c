@@ -45,7 +45,7 @@ static const struct diagnosis_case cases[] = {
      {"campaigns in term 1",
       "becomes leader of term 1 with an empty log, elected by 1 (1 of 3 "
       "voters)"},
-     "which is not a majority of 1, 2, 3",
+     "which is not a majority of voters 1, 2, 3",
      "majority of the voters (paper, 5.2)"},
     {&broken_ignores_candidates_log,
      BROKEN_STAGE ", 'faults': ["
