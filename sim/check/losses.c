@@ -1,5 +1,6 @@
 /* Records and reports disks that lose writes that they had reported as durable.
- * Raft does not survive that, so a later violation is not the nodes' fault. */
+ * Raft need not survive that, so a later violation may not be the nodes' fault.
+ */
 #include <inttypes.h>
 
 #include "sim/check/internal.h"
@@ -65,5 +66,5 @@ void checker__add_losses(const struct sim_checker *checker,
         sim_text_add(text, "%s%s", loss->first <= loss->last ? ", and " : "",
                      checker__hard_state(loss->before).text);
     }
-    sim_text_put(text, "), which Raft does not survive. After that, ");
+    sim_text_put(text, "), which Raft need not survive. After that, ");
 }

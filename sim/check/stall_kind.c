@@ -5,8 +5,9 @@
 static const struct {
     const char *name, *headline;
 } kinds[SIM_STALL_KINDS] = {
-    [SIM_STALL_NO_LEADER] = {"no_leader", "No leader was elected in time"},
-    [SIM_STALL_NO_COMMIT] = {"no_commit", "A leader committed nothing in time"},
+    [SIM_STALL_NO_LEADER] = {"no_leader",
+                             "The cluster ends up without a leader"},
+    [SIM_STALL_NO_COMMIT] = {"no_commit", "No new write succeeded in time"},
     [SIM_STALL_FOLLOWER_BEHIND] = {"follower_behind",
                                    "A follower did not catch up in time"},
     [SIM_STALL_NEVER_CAUGHT_UP] = {"never_caught_up",

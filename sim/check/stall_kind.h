@@ -6,8 +6,8 @@
 
 enum sim_stall_kind {
     SIM_STALL_UNNAMED,         /* Not a stall, or none of the kinds below. */
-    SIM_STALL_NO_LEADER,       /* No leader was elected in time. */
-    SIM_STALL_NO_COMMIT,       /* A leader committed nothing in time. */
+    SIM_STALL_NO_LEADER,       /* No node leads at the end. */
+    SIM_STALL_NO_COMMIT,       /* No new write succeeded in time. */
     SIM_STALL_FOLLOWER_BEHIND, /* A follower did not catch up in time. */
     SIM_STALL_NEVER_CAUGHT_UP, /* A node still lagged after the run. */
     SIM_STALL_NO_WRITE_SERVED, /* No write was answered with OK in time. */

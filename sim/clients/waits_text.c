@@ -21,7 +21,8 @@ static const struct wording request_wordings[] = {
 };
 
 static const struct wording reason_wordings[] = {
-    [SIM_WAIT_NO_ANSWER] = {"no_answer", "servers without a fault were slow"},
+    [SIM_WAIT_NO_ANSWER] = {"no_answer",
+                            "servers without a fault were slow or refused"},
     [SIM_WAIT_NO_LEADER] = {"no_leader", "there was no leader"},
     [SIM_WAIT_DOWN] = {"node_down", "servers were down"},
     [SIM_WAIT_PAUSED] = {"node_paused", "servers were paused"},

@@ -512,9 +512,9 @@ void why__explain(const struct sim_recorder *rec,
     }
     if (!story->has_breach && why__has_losses(rec)) {
         story->rule =
-            "Servers keep their term, vote and log on stable storage. "
-            "Raft relies on what is stored there (paper, Figure 2), so no "
-            "server is to blame if a disk loses it.";
+            "Raft relies on the term, vote and log on stable storage (paper, "
+            "Figure 2). In this run, a disk has lost writes that it had "
+            "reported as durable.";
     }
     free(walk.facts);
 }

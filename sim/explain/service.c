@@ -201,16 +201,12 @@ void why__describe_result(const struct why_walk *walk,
 
 #define WRITES_PERSIST                                                         \
     "A write that is answered with OK has to last, and every later read has "  \
-    "to see it or a newer value (dissertation, 6.3 and 6.4). If no read has "  \
-    "ever returned a value, check its request."
-#define APPLIES_ONCE                                                           \
-    "A call takes effect at most once. A snapshot is labelled with the last "  \
-    "entry that its state includes (paper, 7), and a server that passes a "    \
-    "write on must not send it again without a session (dissertation, 6.3)."
+    "to see it or a newer value (dissertation, 6.3 and 6.4)."
+#define REQUEST_HINT " If no read has ever returned a value, check its request."
+#define APPLIES_ONCE "A call takes effect at most once (dissertation, 6.3)."
 #define DELETES_PERSIST                                                        \
     "A delete that is answered with OK has to last, and every later read has " \
-    "to see it (dissertation, 6.4). A snapshot replaces the whole state, and " \
-    "is not merged into it (paper, 7)."
+    "to see it (dissertation, 6.4)."
 #define STALE_HINT_START " If reads may be stale on purpose, "
 #define STALE_HINT                                                             \
     STALE_HINT_START                                                           \
@@ -313,22 +309,21 @@ const char *why__rule_of_service(const struct why_walk *walk,
         bool is_harmed = has_harmed_files(
             walk->rec, operation_of(walk, found->window[0]), last);
         if (is_harmed) {
-            return WRITES_PERSIST;
+            return WRITES_PERSIST REQUEST_HINT;
         }
-        return is_steady ? WRITES_PERSIST STALE_HINT_START "set `stale_reads`."
-                         : WRITES_PERSIST STALE_HINT_START
+        return is_steady ? WRITES_PERSIST REQUEST_HINT STALE_HINT_START
+                   "set `stale_reads`."
+                         : WRITES_PERSIST REQUEST_HINT STALE_HINT_START
                    "set `stale_reads`." LEASE_HINT;
     }
-    if (sim_rec_get(walk->rec, record)->view.role != SIM_LEADER) {
-        return "A follower answers a read only after it has asked the leader "
-               "how far it has to apply the log for that (dissertation, "
-               "6.4)." STALE_HINT;
-    }
-    if (find_successor(walk->rec, record) != REC_NONE) {
+
+    /* No majority can confirm a leader that was replaced before the read began.
+     * Any other node may have done all that a read needs, on a wrong state. */
+    uint32_t successor = find_successor(walk->rec, record);
+    if (sim_rec_get(walk->rec, record)->view.role == SIM_LEADER &&
+        successor != REC_NONE &&
+        sim_rec_get(walk->rec, successor)->time_us <= last->invoked_us) {
         return is_steady ? LEASE_ENDS_FIRST : LEADER_CONFIRMS LEASE_HINT;
     }
-    return "A leader answers a read only after it has committed an entry of "
-           "its "
-           "own term, from a state machine that has applied each committed "
-           "entry once and in order (dissertation, 6.4).";
+    return WRITES_PERSIST STALE_HINT;
 }

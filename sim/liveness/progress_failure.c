@@ -133,16 +133,9 @@ static void add_time(const struct sim_progress *progress, struct sim_text *text)
     const struct sim_livelock *livelock = &progress->livelock;
     const struct sim_laggard *laggard = &progress->laggard;
     const struct sim_machine *machine = &cluster->machines[laggard->node];
-    if (progress->livelocked == SIM_LIVELOCK_OF_ALL &&
-        cluster->leader == SIM_NONE) {
+    if (progress->livelocked == SIM_LIVELOCK_OF_ALL) {
         sim_text_add(text,
-                     ". The wait has ended early, because %" PRIu64
-                     " messages have arrived in vain since %s",
-                     cluster->counts.messages_delivered - livelock->messages,
-                     sim_seconds(livelock->since_us).text);
-    } else if (progress->livelocked == SIM_LIVELOCK_OF_ALL) {
-        sim_text_add(text,
-                     ". This looks like a livelock: %" PRIu64
+                     ". The wait has ended early: %" PRIu64
                      " messages have arrived since %s, and nothing was "
                      "committed or applied. A larger \"progress_within\" waits "
                      "longer",
@@ -150,7 +143,7 @@ static void add_time(const struct sim_progress *progress, struct sim_text *text)
                      sim_seconds(livelock->since_us).text);
     } else if (progress->livelocked != SIM_LIVELOCK_NONE) {
         sim_text_add(text,
-                     ". This looks like a livelock: since %s, node %u has "
+                     ". The wait has ended early: since %s, node %u has "
                      "received %" PRIu64 " messages with %" PRIu64
                      " KiB, and has not advanced. A larger \"progress_within\" "
                      "waits longer",

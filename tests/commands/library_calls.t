@@ -67,7 +67,7 @@ Saves, sends and allocations that fail, through sim/library.h.
   [1]
   $ build 's/ send_entries(raft, id);/ if (!send_entries(raft, id)) return;/'
   $ headline
-  STALLS: The failure of a minority stops the majority
+  STALLS: The majority stalls while a minority is faulty
   [1]
   $ build 's/if (memory != NULL && size > 0)/if (size > 0)/'
   $ headline

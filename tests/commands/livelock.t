@@ -10,7 +10,7 @@ down while entries are committed, and a new leader then has to go back through t
   $ outcome() {
   >   raftsim run behind.json --node threaded.py --json --brief "$@" | python3 -c 'import json, sys
   > run = json.load(sys.stdin)
-  > print(run["verdict"], "in a livelock" * ("livelock" in str(run["violation"])), "after",
+  > print(run["verdict"], "in a livelock" * ("ended early" in str(run["violation"])), "after",
   >       max(s for s in (0, 7, 20) if s * 10**6 <= run["virtual_time_us"]), "s or more")' | squeeze
   > }
 
@@ -101,8 +101,8 @@ Its campaigns depose one leader after the other, and each new leader might need 
   $ large() { raftsim run test/large-values --portable --node "$@" --json --brief --seeds 1..1; }
   $ raft 's/^                request = json.loads(line)/                if len(line) > 1 << 18: return\n&/
   > s/^            self.match = dict.fromkeys(self.peers, 0)/&; self.append("")/'
-  $ large threaded.py --max-virtual-time 15s | pick -o 'livelock: since .* has not advanced' | sed 's/[0-9][0-9.]*/N/g' | uniq
-  livelock: since N s, node N has received N messages with N KiB, and has not advanced
+  $ large threaded.py --max-virtual-time 15s | pick -o 'ended early: since .* has not advanced' | sed 's/[0-9][0-9.]*/N/g' | uniq
+  ended early: since N s, node N has received N messages with N KiB, and has not advanced
   [1]
 
 A leader may go back by one entry for each heartbeat, and send all the rest each time. It may

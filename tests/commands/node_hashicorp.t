@@ -79,7 +79,7 @@ Since version 1.3.10 such a node does not campaign, and the other one lacks an e
   "headline":"Two logs differ in entry 3 of the same term"
   [1]
   $ harm transfer-interrupted --set expect.progress_within=1500ms
-  "headline":"A leader committed nothing in time"
+  "headline":"No new write succeeded in time"
   [1]
   $ harm snapshot-over-conflict --set expect.progress_within=500ms
   "headline":"A follower did not catch up in time"

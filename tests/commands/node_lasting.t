@@ -38,7 +38,7 @@ The label of a snapshot is too early, and all nodes restart.
   $ scenario '"workload": {"clients": 2, "rate": "100/s", "stop": "300ms", "operations": {"set": 1}, "appends": "100%"},
   >   "faults": [{"at": "0s", "expire_timer": 1}, {"at": "400ms", "compact": "all"}, {"at": "450ms", "crash": "all", "for": "1ms"}],
   >   "expect": {"progress_within": "5s"}' >twice.json
-  $ DEFECT=labelled_early raftsim explain twice.json --node ./compacting.py 2>&1 | unwrap | pick -o 'The append of v[0-9]+ [a-z ]*twice|The rule [^.]*' | sed 's/v[0-9][0-9]*/vN/'
+  $ DEFECT=labelled_early raftsim explain twice.json --node ./compacting.py 2>&1 | unwrap | pick -o 'The append of v[0-9]+ [a-z ]*twice|The rule [^.(]*[a-z]' | sed 's/v[0-9][0-9]*/vN/'
   The append of vN was applied twice
   The rule A call takes effect at most once
 

@@ -80,7 +80,7 @@ A lease that lasts too long is still found.
 
   $ sed -i 's/Client(self.clients).call(\[key\])/self.raft.execute(key)/' store.py
   $ DEFECT=follower_read explain
-  The rule A follower answers a read only after it has asked the leader how far it has to apply the log for that
+  The rule A write that is answered with OK has to last, and every later read has to see it or a newer value
 
 ## A dirty read (all)
 

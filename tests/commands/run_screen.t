@@ -17,7 +17,7 @@ Only the timeline of the script and the expectations may make a pass longer. The
     Detected in step 327 (the step that caused it can be earlier):
       Leader Completeness (paper, Figure 3) was violated at 0.758620 s: the disk
       of node 3, like 2 others, lost what it had reported as durable (at 0.500000
-      s: entries 11 to 26), which Raft does not survive. After that, node 1 became
+      s: entries 11 to 26), which Raft need not survive. After that, node 1 became
       leader of term 2 without entry 26 of term 1, which node 1 had committed in
       term 1; the log of node 1 has no entry 26 (its log ends at 10).
   

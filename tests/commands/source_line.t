@@ -46,8 +46,8 @@ Raft with threads by sed, and `found` prints that part of the explanation of a r
 
   $ reply() { found $churn | sed -n '/The last message/,$p' | grep -v '^        ' | sed 's/[0-9]\+/N/g'; }
   $ raft 's/if index == len(self.log) or .*/if False:/'; reply
-      The last message before that was sent in step N by node N, which lacks
-      that entry:
+      The last message before that was sent in step N by node N, which has not
+      shown that entry in this term:
         threaded_raft.py:N, in Raft.answer
         > file.flush()
       Its function last relied on this answer:

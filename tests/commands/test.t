@@ -227,7 +227,7 @@ The report's stall is repeated without its explanation, once as it is and once a
 
   $ check --node $variants/leader-ignores-higher-terms.so --runs 150 --no-shrink --stop-after 1 --json one.json |
   >     pick '^The failure of'
-  The failure of a minority stops the majority
+  The majority stalls while a minority is faulty
   [1]
   $ $python -c 'import json; report = json.load(open("one.json")); stall = report["findings"][0]
   > del stall["rule"], stall["diagnosis"]

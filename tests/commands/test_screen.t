@@ -54,7 +54,7 @@ It stays that short with many findings and long names, and its last line keeps t
   $ raftsim test --node ./alone-without-a-vote.so --runs 58 --no-shrink &>out; fits 22 <out
   $ pick '^(Tested|deviates|Saved|PASSED)' <out
   Tested: --node ./alone-without-a-vote.so
-  deviates: Node 1 leads without a majority of votes
+  deviates: Node 1 leads, but shows no vote for itself
   Saved in raftsim-failures/single-node-1.json
   PASSED: 58 runs; majority_elects was broken, which fails with --rules
 
@@ -96,7 +96,7 @@ It stays that short with many findings and long names, and its last line keeps t
   $ sed 's/^ *>/at/' out | pick '^[A-Z]{6}|clue|^at |^Next'; sed -n '/^UNSAFE/,$p' out | fits 23
   STALLS: No leader was elected in time
   This is its clue.
-  UNSAFE: Entry 3 is in a log, but was never accepted
+  UNSAFE: Entry 3 is in a log, but was not accepted there
   at 10 pass
   at 100 pass
   Next: raftsim explain raftsim-failures/churn-1.json --node ./logged-twice.so

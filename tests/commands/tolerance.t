@@ -124,8 +124,8 @@ builds the toy Raft in that way.
   $ toy "$needs_all"
   $ raftsim test --node ./toy.so --runs 12 --max-wall-time 10m -qv >out
   [1]
-  $ unwrap <out | pick -o 'The failure of a minority stops the majority|with node . down and a majority working, [^(]*committed'
-  The failure of a minority stops the majority
+  $ unwrap <out | pick -o 'The majority stalls while a minority is faulty|with node . down and a majority working, [^(]*committed'
+  The majority stalls while a minority is faulty
   with node 1 down and a majority working, node 2 leads, but no new command was committed
   $ raftsim run raftsim-failures/shrunk/*.json --node ./toy.so --json | members check
   "check":"progress.minority_not_tolerated"

@@ -347,7 +347,7 @@ class Causes(unittest.TestCase):
         self.assertIn("leader completeness", self.texts(".card.violation")[0])
         self.open("follower-reads-locally")
         self.assertEqual(self.texts(".card.cause h2"),
-                         ["Node 3 answers a read without asking the leader"])
+                         ["Node 3 answers a read without a reply from the leader"])
 
     @needs_mutants
     def test_no_arrow_crosses_a_link_that_is_shown_as_cut(self):

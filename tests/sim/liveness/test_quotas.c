@@ -65,7 +65,7 @@ Test(quotas, each_kind_of_refusal_exhausts_a_quota_that_leaks)
     for (size_t i = 0; i < sizeof types / sizeof(struct broken_type *); i++) {
         struct sim_result result = run(&types[i]->base, 1);
         cr_expect_str_eq(result.violated ? result.headline : "",
-                         "A leader committed nothing in time", "%s",
+                         "No new write succeeded in time", "%s",
                          types[i]->base.name);
     }
 }

@@ -62,9 +62,9 @@ static void expect_headline(const struct broken_type *type,
 
 Test(served, a_cluster_that_commits_nothing_has_the_headline_of_that_stall)
 {
-    expect_headline(&broken_ignores_timers, "No leader was elected in time");
-    expect_headline(&broken_refuses_clients,
-                    "A leader committed nothing in time");
+    expect_headline(&broken_ignores_timers,
+                    "The cluster ends up without a leader");
+    expect_headline(&broken_refuses_clients, "No new write succeeded in time");
     expect_headline(&broken_loses_reads,
                     "Clients were not served by a working majority");
 }

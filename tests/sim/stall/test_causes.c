@@ -591,7 +591,7 @@ Test(missed_causes, an_exchange_is_reported_with_its_requests_and_answers)
              "'1ms'}], 'expect': {'progress_within': '1s'}",
          .causes = {SIM_CAUSE_EXCHANGE, SIM_CAUSE_EXCHANGE_DECLINED},
          .text = ", and declines #",
-         .rule = "if a disk loses it"},
+         .rule = "a disk has lost writes"},
     };
     EXPECT_CASES(cases);
 }

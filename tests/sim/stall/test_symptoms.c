@@ -440,7 +440,7 @@ Test(missed, what_slows_commits_is_reported)
                  "'lost_writes': 'all', 'for': '300ms'}]",
          .causes = {SIM_CAUSE_NO_COMMITS, SIM_CAUSE_REJECTING},
          .text = "; its entries are rejected by 2, 3",
-         .rule = "so no server is to blame if a disk loses it",
+         .rule = "In this run, a disk has lost writes",
          .lines = {"lost writes: the disk of node 2", "restart: node 2"}},
     };
     EXPECT_CASES(cases);

@@ -394,7 +394,7 @@ static void add_blamed_reply(const struct search *search)
                        " by node %" PRIu32 ", which %s",
                        blame->reply_step, blame->reply_node,
                        statement->kind == SIM_STATE_CHANGE_COMMIT
-                           ? "lacks that entry"
+                           ? "has not shown that entry in this term"
                        : statement->kind == SIM_STATE_CHANGE_SNAPSHOT
                            ? "is its leader"
                            : "shows no vote for it in this term"));
