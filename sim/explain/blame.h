@@ -48,17 +48,12 @@ struct sim_old_acks {
     uint64_t last_step;     /* In which the last one arrived; 0 without one. */
 };
 
-/* The main cause of a stall. */
+/* What is known of a stall. */
 struct sim_stall_summary {
-    char text[320]; /* A sentence, or empty. */
+    char text[640]; /* Sentences on its faults and on what the nodes did. */
     /* The request that keeps failing, such as "append_request rejected", or
      * empty. Stalls with the same `exchange` are grouped. */
     char exchange[48];
-    /* The last usual answer to such a request, unless it is right: who made it
-     * in which step, and its position among that step's messages. */
-    uint32_t answering_node; /* SIM_NONE without such an answer. */
-    uint64_t answer_step, answer_position;
-    const char *answer_fault; /* Such as "last rejects such a request". */
 };
 
 /* The step to blame, and which steps to trace. A zeroed one blames nothing. */
@@ -120,7 +115,7 @@ struct sim_blame {
     uint64_t trace_from[SIM_MAX_NODES + 1];
     uint64_t stuck_since_us; /* A lock held since this instant is stuck. */
 
-    struct sim_stall_summary summary; /* The main cause, if it is a stall. */
+    struct sim_stall_summary summary; /* All zero unless it is a stall. */
 };
 
 /* Returns the kind's name in messages to child processes: "truncate". */

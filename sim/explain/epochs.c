@@ -1,9 +1,6 @@
-/* Describes as text the faults of links and nodes in an epoch: a time span in
- * which they do not change. Only the nodes in `among` are considered. */
+#include "sim/explain/epochs.h"
 
-#include "sim/base/text.h"
 #include "sim/configuration.h"
-#include "sim/explain/cause_text.h"
 #include "sim/record/phrases.h"
 #include "sim/record/timeline.h"
 #include "sim/scenario/action_table.h"
@@ -12,7 +9,17 @@
  * up. */
 #define NAMED_DIRECTIONS 3u
 
-/* --- links ---------------------------------------------------------------- */
+/* An event is told in the present tense, and a time span in the past. */
+struct tense {
+    const char *all_alone, *split, *blocked;
+};
+
+static const struct tense present_tense = {"no node reaches any other",
+                                           "the network is split into ",
+                                           "no message passes"};
+static const struct tense past_tense = {"no node reached any other",
+                                        "the network was split into ",
+                                        "no message passed"};
 
 /* Returns the peers whose links from `node` are cut, or if !`cut`, degraded. */
 static struct sim_set faulty_peers(const struct sim_epoch *epoch, bool cut,
@@ -92,7 +99,7 @@ static void add_partition(struct sim_text *text, const struct sim_epoch *epoch,
     struct sim_set left = *among;
     struct sim_set unreached = sim_epoch_nodes(epoch, SIM_STATE_NO_CLIENTS);
     struct sim_set reached = sim_set_without(among, &unreached);
-    const char *separator = "the network is split into ";
+    const char *separator = "";
     for (uint32_t a = sim_set_next(&left, SIM_NONE); a != SIM_NONE;
          a = sim_set_next(&left, SIM_NONE)) {
         struct sim_set group = sim_set_without(among, &epoch->of[a].blocked);
@@ -107,7 +114,8 @@ static void add_partition(struct sim_text *text, const struct sim_epoch *epoch,
 /* Adds the cut links after the words `before`, or nothing if none is cut. The
  * sides of a split name all nodes that run. */
 static void add_cuts(struct sim_text *text, const char *before,
-                     const struct sim_epoch *epoch, const struct sim_set *among)
+                     const struct tense *tense, const struct sim_epoch *epoch,
+                     const struct sim_set *among)
 {
     struct sim_set all = sim_epoch_nodes(epoch, 0);
     all = sim_epoch_running(epoch, &all);
@@ -118,11 +126,12 @@ static void add_cuts(struct sim_text *text, const char *before,
     uint32_t groups = count_groups(epoch, &all);
     sim_text_put(text, before);
     if (groups > NAMED_DIRECTIONS && groups == sim_set_count(&all)) {
-        sim_text_put(text, "no node reaches any other");
+        sim_text_put(text, tense->all_alone);
     } else if (groups > 0) {
+        sim_text_put(text, tense->split);
         add_partition(text, epoch, &all);
     } else {
-        sim_text_put(text, "no message passes");
+        sim_text_put(text, tense->blocked);
         add_directions(text, epoch, true, &running);
     }
 }
@@ -157,7 +166,7 @@ void why__add_links(struct sim_text *text, const struct sim_world_event *fault,
         }
     }
     if (cuts) {
-        add_cuts(text, ": ", alone, &all);
+        add_cuts(text, ": ", &present_tense, alone, &all);
     } else {
         sim_text_put(text, ":");
         add_directions(text, alone, false, &all);
@@ -167,56 +176,14 @@ void why__add_links(struct sim_text *text, const struct sim_world_event *fault,
     sim_timeline_free(&timeline);
 }
 
-/* --- nodes ---------------------------------------------------------------- */
-
-/* A node is named in the first row whose state it has. */
-static const struct {
-    enum sim_state state;
-    const char *one, *many; /* The phrase for one node, and for several. */
-} states[] = {
-    {SIM_STATE_REFUSING, "refuses to start from its corrupted disk",
-     "refuse to start from their corrupted disks"},
-    {SIM_STATE_DOWN, "is down", "are down"},
-    {SIM_STATE_BUSY, "waits for its state machine",
-     "wait for their state machines"},
-    {SIM_STATE_PAUSED, "is paused", "are paused"},
-    {SIM_STATE_DISK_HUNG, "has a disk that hangs", "have disks that hang"},
-    {SIM_STATE_DISK_FAULTY, "has a disk that is slow or fails",
-     "have disks that are slow or fail"},
-    {SIM_STATE_CALLS_FAIL, "has calls that fail", "have calls that fail"},
-};
-
-void why__add_faults(struct sim_text *text, const struct sim_recorder *rec,
-                     uint64_t time_us, const struct sim_set *among)
+void why__add_link_faults(struct sim_text *text, const struct sim_epoch *epoch)
 {
-    const struct sim_epoch *epoch = sim_timeline_at(&rec->timeline, time_us);
-    struct sim_set running = sim_epoch_running(epoch, among);
-    struct sim_set left = *among;
-    const char *separator = "";
-    for (size_t i = 0; i < sizeof states / sizeof *states; i++) {
-        struct sim_set all = sim_epoch_nodes(epoch, states[i].state);
-        struct sim_set these = sim_set_intersection(&left, &all);
-        left = sim_set_without(&left, &these);
-        if (!sim_set_is_empty(&these)) {
-            sim_text_put(text, separator);
-            sim_rec_add_set(text, &these);
-            sim_text_add(text, " %s",
-                         sim_set_count(&these) == 1 ? states[i].one
-                                                    : states[i].many);
-            separator = "; ";
-        }
-    }
-    SIM_SET_FOR_EACH (node, &running) {
-        if (sim_epoch_has_wrong_clock(epoch, node)) {
-            sim_text_add(text, "%sthe clock of %u ", separator, node);
-            sim_rec_add_clock(text, rec, node, time_us);
-            separator = "; ";
-        }
-    }
-    if (has_faulty_links(epoch, false, &running)) {
-        sim_text_add(text, "%sa fault delays or drops messages", separator);
+    struct sim_set all = sim_epoch_nodes(epoch, 0);
+    struct sim_set running = sim_epoch_running(epoch, &all);
+    bool is_degraded = has_faulty_links(epoch, false, &running);
+    if (is_degraded) {
+        sim_text_put(text, "a fault delayed or dropped messages");
         add_directions(text, epoch, false, &running);
-        separator = "; ";
     }
-    add_cuts(text, separator, epoch, &running);
+    add_cuts(text, is_degraded ? ", and " : "", &past_tense, epoch, &running);
 }

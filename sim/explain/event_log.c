@@ -7,7 +7,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "sim/configuration.h"
-#include "sim/explain/cause_text.h"
+#include "sim/explain/votes.h"
 #include "sim/model/log_tree.h"
 #include "sim/stall/rounds.h"
 
@@ -69,24 +69,15 @@ static uint64_t find_beginning(const struct sim_timeline *timeline,
     return from_us;
 }
 
-/* Adds a line after the steps of that time, and returns its text. For SIM_NONE
- * the line is about the world. */
-static struct sim_text add_line_at(struct why_event_log *log, uint32_t node,
-                                   uint64_t time_us)
+/* Adds a line about the world after the steps of that time, and returns its
+ * text. */
+static struct sim_text add_line_at(struct why_event_log *log, uint64_t time_us)
 {
-    const struct sim_recorder *rec = log->rec;
-    uint32_t last = sim_rec_count_before(rec, time_us + 1) - 1;
-    struct why_event_line *line = why__add_line(
-        log, node != SIM_NONE ? sim_rec_at(rec, node, last) : last,
-        WHY_ESSENTIAL);
+    uint32_t last = sim_rec_count_before(log->rec, time_us + 1) - 1;
+    struct why_event_line *line = why__add_line(log, last, WHY_ESSENTIAL);
     line->line.time_us = time_us;
-    line->line.step = sim_rec_get(rec, last)->step;
-    line->line.node = node;
-    line->line.aspects = node != SIM_NONE ? 1u << REC_FACT_STATE : 0;
-    line->record = node != SIM_NONE ? REC_NONE : last;
-    if (node == SIM_NONE) {
-        line->line.role = line->line.input = NULL;
-    }
+    line->line.node = SIM_NONE;
+    line->line.role = line->line.input = NULL;
     return text_of(line);
 }
 
@@ -99,7 +90,7 @@ static void add_clocks(struct why_event_log *log)
     for (uint32_t node = 1; node <= epoch->n; node++) {
         if (sim_epoch_has_wrong_clock(epoch, node) &&
             (epoch->of[node].states & SIM_STATE_CLOCK_FAULTY) == 0) {
-            struct sim_text text = add_line_at(log, SIM_NONE, from_us);
+            struct sim_text text = add_line_at(log, from_us);
             sim_text_add(&text, "at this time, the clock of %u ", node);
             sim_rec_add_clock(&text, log->rec, node, from_us);
         }
@@ -209,10 +200,8 @@ static void add_step_down(struct why_event_log *log, uint32_t record)
         sim_text_add(&text, ": it is no longer a voter (dissertation, 4.2.2)");
     } else if (successor != SIM_NONE) {
         add_handover(&text, rec, record, successor);
-    } else if (r->input == SIM_INPUT_TIMER &&
-               r->view.hard_state.term ==
-                   sim_rec_view_before(rec, record).hard_state.term) {
-        sim_text_add(&text, ": it has not heard from a majority of the voters");
+    } else if (r->input == SIM_INPUT_TIMER) {
+        sim_text_add(&text, " when its timer expires");
     }
     why__add_wait(&text, rec, record);
 }
@@ -359,19 +348,6 @@ static void add_elections(struct why_event_log *log)
 
 /* --- the whole ------------------------------------------------------------ */
 
-static void add_stuck_leader(struct why_event_log *log,
-                             const struct sim_symptom *symptom)
-{
-    struct sim_diagnosis diagnosis;
-    const struct sim_cause *first = &diagnosis.causes[0];
-    sim_stall_diagnose_leader(log->observer, symptom, &diagnosis);
-    if (diagnosis.count > 0 && first->time.from_us >= log->time.from_us) {
-        struct sim_text text =
-            add_line_at(log, first->node, first->time.from_us);
-        why__add_causes(&text, log->rec, &diagnosis, true);
-    }
-}
-
 void why__fill_event_log(struct why_event_log *log,
                          const struct sim_symptom *symptoms, size_t count)
 {
@@ -391,7 +367,4 @@ void why__fill_event_log(struct why_event_log *log,
     add_leaders(log);
     add_changes(log, of_changes);
     add_elections(log);
-    for (size_t i = 0; i < count; i++) {
-        add_stuck_leader(log, &symptoms[i]);
-    }
 }

@@ -19,8 +19,7 @@ struct why_event_line {
 
 struct why_event_log {
     const struct sim_recorder *rec;
-    const struct sim_stall_observer *observer; /* knows the run's campaigns */
-    struct sim_interval time;                  /* the time window to explain */
+    struct sim_interval time; /* the time window to explain */
     bool brief;        /* whether to omit faults that ended before `time` */
     uint64_t began_us; /* start of `time`, or of its faults unless `brief` */
     struct why_event_line *lines; /* the `n` lines so far */
@@ -33,7 +32,7 @@ struct why_event_line *why__add_line(struct why_event_log *log, uint32_t record,
                                      enum why_weight weight);
 
 /* Replaces the lines with those that the `count` symptoms need. The caller has
- * set `rec`, `observer`, `time` and `brief`. */
+ * set `rec`, `time` and `brief`. */
 void why__fill_event_log(struct why_event_log *log,
                          const struct sim_symptom *symptoms, size_t count);
 

@@ -2,14 +2,13 @@
 
 #include "sim/base/text.h"
 #include "sim/configuration.h"
-#include "sim/explain/cause_text.h"
 #include "sim/explain/internal.h"
 #include "sim/history/linearizability.h"
 #include "sim/node.h"
 #include "sim/node/set_json.h"
 #include "sim/record/timeline.h"
 #include "sim/scenario/action_table.h"
-#include "sim/stall/rounds.h"
+#include "sim/stall/exchange.h"
 #include "sim/trace/operations.h"
 
 /* A picture cannot show more messages of one step than this. */
@@ -398,72 +397,34 @@ static void put_cause(const struct why_case *failure,
     sim_json_close_object(json);
 }
 
-/* Shows the voters of a lost round, and why the other nodes did not vote. */
-static void show_round(const struct sim_recorder *rec, uint32_t record,
-                       struct sim_evidence *evidence)
+/* Shows the nodes that a symptom is about. */
+static void show_symptom(const struct sim_recorder *rec,
+                         const struct sim_symptom *symptom,
+                         struct sim_evidence *evidence)
 {
-    struct sim_round round = sim_round_of(rec, record);
-    sim_show_tally(evidence,
-                   round.pre ? "granted a pre-vote" : "voted for the candidate",
-                   &round.given, sim_rec_members_of(rec, record));
-    sim_show_node(evidence, "the candidate", round.node);
-    for (int vote = SIM_VOTE_GRANTED + 1; vote < SIM_VOTE_OUTCOME_COUNT;
-         vote++) {
-        sim_show_nodes(evidence, why__vote_texts[vote].of_voter,
-                       &round.withheld[vote]);
+    const struct rec_message *request = sim_exchange_find(rec, symptom).last;
+    if (request != NULL) {
+        sim_show_text(evidence, "repeats",
+                      sim_message_kind_name(request->message.kind));
+        sim_show_node(evidence, "from", request->from);
+        sim_show_node(evidence, "to", request->to);
     }
 }
 
-static void show_cause(const struct sim_recorder *rec,
-                       const struct sim_cause *cause,
-                       struct sim_evidence *evidence)
+static void put_report(const struct sim_stall_report *report,
+                       struct sim_json_writer *json)
 {
-    enum sim_cause_kind kind = cause->kind;
-    if (kind == SIM_CAUSE_LOST_ROUND) {
-        show_round(rec, cause->record, evidence);
-    } else if (kind == SIM_CAUSE_NO_MAJORITY) {
-        const struct sim_epoch *epoch =
-            sim_timeline_at(&rec->timeline, cause->time.from_us);
-        struct sim_set stopped = sim_epoch_nodes(
-            epoch, SIM_STATE_DOWN | SIM_STATE_PAUSED | SIM_STATE_DISK_HUNG);
-        struct sim_set working = sim_set_without(&cause->nodes, &stopped);
-        if (!sim_configuration_is_quorum(&epoch->members, &working)) {
-            sim_show_tally(evidence, "are working", &working, &epoch->members);
+    sim_json_open_list(json, "report");
+    for (enum sim_stall_part part = 0; part < SIM_STALL_PART_COUNT; part++) {
+        if (report->parts[part].size > 0) {
+            sim_json_open_object(json, NULL);
+            sim_json_put_text(json, "title", sim_stall_part_title(part));
+            sim_json_put_text(json, "text", report->parts[part].bytes);
+            sim_json_put_bool(json, "is_table", part == SIM_STALL_STATE);
+            sim_json_close_object(json);
         }
-        sim_show_duration(evidence, "no majority for",
-                          sim_length_us(cause->time));
-    } else if (kind == SIM_CAUSE_SILENT || kind == SIM_CAUSE_SILENT_SINCE) {
-        sim_show_nodes(evidence, "do not answer the leader", &cause->nodes);
-    } else if (kind == SIM_CAUSE_EXCHANGE) {
-        sim_show_text(evidence, "repeats without effect",
-                      sim_message_kind_name(cause->message));
-        sim_show_node(evidence, "from", cause->other);
-        sim_show_node(evidence, "to", cause->node);
-    } else if (kind == SIM_CAUSE_REJECTING) {
-        sim_show_nodes(evidence, "reject the leader's entries", &cause->nodes);
     }
-}
-
-static void show_causes(const struct sim_recorder *rec,
-                        const struct sim_diagnosis *diagnosis,
-                        struct sim_evidence *evidence)
-{
-    struct sim_set stuck = {{0}};
-    uint32_t receiver = SIM_NONE; /* It gets a repeated exchange. */
-    for (size_t i = 0; i < diagnosis->count; i++) {
-        const struct sim_cause *cause = &diagnosis->causes[i];
-        if (cause->kind == SIM_CAUSE_LOG_STUCK ||
-            cause->kind == SIM_CAUSE_LOG_END) {
-            sim_set_add(&stuck, cause->node);
-        }
-        receiver = cause->kind == SIM_CAUSE_EXCHANGE ? cause->node : receiver;
-        if (cause->kind == SIM_CAUSE_EXCHANGE_STATE &&
-            cause->node == receiver) {
-            sim_show_entry(evidence, "whose log stays at", cause->entry);
-        }
-        show_cause(rec, cause, evidence);
-    }
-    sim_show_nodes(evidence, "their logs stay behind", &stuck);
+    sim_json_close_list(json);
 }
 
 static void put_failure(const struct why_case *failure,
@@ -478,7 +439,10 @@ static void put_failure(const struct why_case *failure,
         sim_json_put_number(json, "from_us", time.from_us);
         sim_json_put_number(json, "until_us", time.until_us);
         next = sim_rec_count_before(rec, time.until_us + 1);
-        show_causes(rec, failure->diagnosis, &evidence);
+        show_symptom(rec, failure->symptom, &evidence);
+    }
+    if (failure->report != NULL) {
+        put_report(failure->report, json);
     }
     put_evidence(failure, &evidence, next, json);
     sim_json_close_object(json);

@@ -13,7 +13,8 @@
  *            in the same form, the "line" of the text if it is one, its
  *            "headline", its "facts" (sim/check/evidence.h), and all "nodes"
  *   failure  "headline" and "facts" of the failed check or the stall, and all
- *            "nodes" at its end. A stall has "from_us" and "until_us"
+ *            "nodes" at its end. A stall has "from_us" and "until_us",
+ *            and the parts of its "report": "title", "text" and "is_table"
  *
  * In a state, "log" and "disk" are numbers of entries. So is the "log" of a
  * message, which is that of its sender. */
@@ -21,6 +22,7 @@
 #define SIM_WHY_EVIDENCE_JSON_H
 
 #include "sim/base/json_write.h"
+#include "sim/explain/stall_report.h"
 #include "sim/explain/why.h"
 #include "sim/stall/stall.h"
 
@@ -32,7 +34,7 @@ struct why_case {
     struct sim_evidence evidence;      /* the failed check's values, or empty */
     /* what the run failed to do, if it stalled; else NULL */
     const struct sim_symptom *symptom;
-    const struct sim_diagnosis *diagnosis; /* the causes of that symptom */
+    const struct sim_stall_report *report; /* NULL unless progress failed */
 };
 
 /* Writes the object that is described above, under the key `name`. */

@@ -3,9 +3,9 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
-#include "sim/explain/cause_text.h"
 #include "sim/explain/event_log.h"
 #include "sim/record/timeline.h"
+#include "sim/stall/throughput.h"
 
 static int compare_lines(const void *left, const void *right)
 {
@@ -82,34 +82,55 @@ static void give_lines(struct why_event_log *log, size_t max_lines,
     story->told = log->n > 0;
 }
 
-static void add_rule(const struct sim_stall_observer *observer,
-                     const struct sim_symptom *symptom,
-                     struct sim_why_story *story)
+/* Returns the most informative part of the time in question: usually the
+ * longest in which nothing came. */
+static struct sim_interval focus_of(const struct sim_recorder *rec,
+                                    const struct sim_symptom *symptom)
 {
-    struct sim_diagnosis diagnosis;
-    if (story->rule == NULL) {
-        sim_stall_diagnose(observer, symptom, &diagnosis);
-        story->rule = why__rule_of_causes(&diagnosis);
+    const struct sim_timeline *timeline = &rec->timeline;
+    struct sim_interval time = symptom->time;
+    if (symptom->kind == SIM_SYMPTOM_FEW_COMMITS) {
+        return sim_throughput_of(rec, time).commands.gap;
     }
+    if (symptom->kind == SIM_SYMPTOM_FEW_READS) {
+        return sim_throughput_of(rec, time).reads.gap;
+    }
+    if (symptom->kind == SIM_SYMPTOM_FEW_RESPONSES) {
+        return sim_throughput_of(rec, time).unanswered;
+    }
+    if (symptom->kind == SIM_SYMPTOM_SLOW_RESPONSE) {
+        return (struct sim_interval){symptom->wait->from_us,
+                                     symptom->wait->until_us};
+    }
+    if (symptom->kind == SIM_SYMPTOM_FEW_ELECTIONS) {
+        return sim_timeline_extent(timeline, time, SIM_NONE, SIM_STATE_LEADER)
+            .longest;
+    }
+
+    /* Otherwise it is the time since the leader last changed. */
+    size_t i = sim_timeline_find(timeline, time.until_us);
+    uint32_t leader = sim_timeline_get(timeline, i)->leader;
+    while (i > 0 && sim_timeline_get(timeline, i - 1)->leader == leader) {
+        i--;
+    }
+    return (struct sim_interval){sim_timeline_get(timeline, i)->from_us,
+                                 time.until_us};
 }
 
-void why__explain_symptoms(const struct sim_stall_observer *observer,
+void why__explain_symptoms(const struct sim_recorder *rec,
                            const struct sim_symptom *symptoms, size_t count,
                            size_t max_lines, struct sim_why_story *story)
 {
-    struct why_event_log log = {.rec = observer->cluster->recorder,
-                                .observer = observer,
-                                .time = symptoms[0].time};
+    struct why_event_log log = {.rec = rec, .time = symptoms[0].time};
     *story = (struct sim_why_story){0};
     for (size_t i = 0; i < count; i++) {
-        add_rule(observer, &symptoms[i], story);
         log.time.from_us = sim_min(log.time.from_us, symptoms[i].time.from_us);
         log.time.until_us =
             sim_max(log.time.until_us, symptoms[i].time.until_us);
     }
     why__fill_event_log(&log, symptoms, count);
     size_t all = log.n;
-    struct sim_interval focus = sim_stall_focus(observer, &symptoms[0]);
+    struct sim_interval focus = focus_of(rec, &symptoms[0]);
     if (max_lines > 0 && all > max_lines && sim_length_us(focus) > 0) {
         log.time = focus;
         log.brief = true;
@@ -121,13 +142,11 @@ void why__explain_symptoms(const struct sim_stall_observer *observer,
     free(log.lines);
 }
 
-void why__add_symptom(const struct sim_stall_observer *observer,
+void why__add_symptom(const struct sim_recorder *rec,
                       const struct sim_symptom *symptom, size_t max_lines,
                       struct sim_why_story *story)
 {
-    struct why_event_log log = {.rec = observer->cluster->recorder,
-                                .observer = observer,
-                                .time = symptom->time};
+    struct why_event_log log = {.rec = rec, .time = symptom->time};
     size_t left_out = story->n_left_out;
     why__fill_event_log(&log, symptom, 1);
     if (max_lines > 0 && log.n + story->n_lines > max_lines) {
@@ -150,6 +169,5 @@ void why__add_symptom(const struct sim_stall_observer *observer,
     free(story->lines);
     give_lines(&log, max_lines, story);
     story->n_left_out += left_out;
-    add_rule(observer, symptom, story);
     free(log.lines);
 }

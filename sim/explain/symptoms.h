@@ -7,14 +7,14 @@
 #include "sim/stall/stall.h"
 
 /* Writes to `story` at most `max_lines` lines (0: no limit) about all symptoms
- * of the run that `observer` watched. Free it with sim_why_story_free(). */
-void why__explain_symptoms(const struct sim_stall_observer *observer,
+ * of the run. Free it with sim_why_story_free(). */
+void why__explain_symptoms(const struct sim_recorder *rec,
                            const struct sim_symptom *symptoms, size_t count,
                            size_t max_lines, struct sim_why_story *story);
 
 /* Adds the explanation of one symptom to `story`, which explains a failed
  * check. A line that both have appears once. `max_lines` limits the total. */
-void why__add_symptom(const struct sim_stall_observer *observer,
+void why__add_symptom(const struct sim_recorder *rec,
                       const struct sim_symptom *symptom, size_t max_lines,
                       struct sim_why_story *story);
 

@@ -1,60 +1,43 @@
-/* Describes a round of an election: the votes that a candidate got, and why it
- * missed the others. The table has, for each reason: a phrase about one voter,
- * a phrase about many, and the rule of Raft behind it or NULL. */
+#include "sim/explain/votes.h"
+
 #include <inttypes.h>
 
-#include "sim/base/text.h"
 #include "sim/configuration.h"
-#include "sim/explain/cause_text.h"
 #include "sim/record/phrases.h"
 #include "sim/record/queries.h"
 
 const struct why_vote_text why__vote_texts[SIM_VOTE_OUTCOME_COUNT] = {
-    [SIM_VOTE_DOWN] = {"down", "voters were down", NULL},
-    [SIM_VOTE_PAUSED] = {"paused", "voters were paused", NULL},
-    [SIM_VOTE_CUT] = {"the link is cut", "links to voters were cut", NULL},
-    [SIM_VOTE_LOST] = {"the request is lost", "requests for votes were lost",
-                       NULL},
-    [SIM_VOTE_RESPONSE_CUT] = {"the link for the answer is cut",
-                               "links from voters were cut", NULL},
-    [SIM_VOTE_RESPONSE_LOST] = {"the answer is lost",
-                                "votes were lost on their way", NULL},
-    [SIM_VOTE_DISK] =
-        {"the disk is too slow",
-         "disks took longer to store a vote than the candidates waited",
-         "Votes have to be stored before they are sent (paper, Figure 2), so "
-         "the time that a disk takes counts as part of the time that a message "
-         "takes, which has to be much shorter than the election timeout "
-         "(paper, 5.6)."},
-    [SIM_VOTE_LATE] = {"the messages are too slow",
-                       "answers came later than the candidates waited",
-                       "Messages have to be much faster than the election "
-                       "timeout (paper, 5.6)."},
+    [SIM_VOTE_GRANTED] = {"", "granted", ""},
+    [SIM_VOTE_DOWN] = {"down", "did not answer", " while down"},
+    [SIM_VOTE_PAUSED] = {"paused", "did not answer", " while paused"},
+    [SIM_VOTE_CUT] = {"the link is cut", "did not get", " over a cut link"},
+    [SIM_VOTE_LOST] = {"the request is lost", "did not get",
+                       ", which the network lost"},
+    [SIM_VOTE_RESPONSE_CUT] = {"the link for the answer is cut", "granted",
+                               ", but a cut link stopped the answers"},
+    [SIM_VOTE_RESPONSE_LOST] = {"the answer is lost", "granted",
+                                ", but the network lost the answers"},
+    [SIM_VOTE_DISK] = {"the disk is too slow", "did not answer",
+                       " in time, because messages waited for a disk"},
+    [SIM_VOTE_LATE] = {"the messages are too slow", "did not answer",
+                       " before the campaign had ended"},
     [SIM_VOTE_OVER] = {"the answer came after the candidate had given up",
-                       "candidates gave up for others", NULL},
+                       "granted", ", but after the campaign had ended"},
     [SIM_VOTE_PENDING] = {"no answer yet when the run ended",
-                          "the run ended before answers came", NULL},
-    [SIM_VOTE_SPLIT] =
-        {"voted for another candidate", "votes were split between candidates",
-         "Candidates that campaign at the same time can split the votes so "
-         "that none gets a majority. Election timeouts are drawn from a range "
-         "to make that rare; it has to be wider than messages take (paper, "
-         "5.2)."},
-    [SIM_VOTE_STALE] = {"kept its vote of an older term",
-                        "voters kept votes of older terms",
-                        "A server that adopts a new term has not voted in it "
-                        "yet (paper, 5.2)."},
-    [SIM_VOTE_LOG] = {"the log there is more up-to-date",
-                      "the candidates' logs were behind those of the voters",
-                      "A server refuses its vote to a candidate whose log is "
-                      "less up-to-date than its own (paper, 5.4.1)."},
-    [SIM_VOTE_LEADER] = {"has a leader", "voters still heard from a leader",
-                         "A server that hears from a leader refuses its vote "
-                         "(dissertation, 4.2.3)."},
-    [SIM_VOTE_TERM] = {"already in that term or a newer one",
-                       "voters were in newer terms", NULL},
-    [SIM_VOTE_REFUSED] = {"refused", "voters refused", NULL},
-    [SIM_VOTE_SILENT] = {"no answer", "voters did not answer", NULL},
+                          "had not answered", " when the run ended"},
+    [SIM_VOTE_SPLIT] = {"voted for another candidate", "refused",
+                        " after voting for another node"},
+    [SIM_VOTE_STALE] = {"kept its vote of an older term", "refused",
+                        " while keeping a vote of an older term"},
+    [SIM_VOTE_LOG] = {"the log there is more up-to-date", "refused",
+                      " while having a more up-to-date log"},
+    [SIM_VOTE_LEADER] = {"has a leader", "did not grant",
+                         " while still naming a leader"},
+    [SIM_VOTE_TERM] = {"already in that term or a newer one", "refused",
+                       " while already in that term or a later one"},
+    [SIM_VOTE_REFUSED] = {"refused", "refused",
+                          ", although its term and log were recent enough"},
+    [SIM_VOTE_SILENT] = {"no answer", "did not answer", ", which had arrived"},
 };
 
 static bool are_witnesses(const struct sim_configuration *members,

@@ -193,9 +193,12 @@ struct sim_census sim_kernel_census(const struct sim_kernel *kernel);
 /* Returns whether a message's bytes are a packet that a kernel has posted. */
 bool sim_kernel_is_packet(const uint8_t *bytes, size_t size);
 
-/* Describes a packet, with the beginning of its data. */
+/* So many characters of a packet's data fit into a line of the trace. */
+#define SIM_KERNEL_PREVIEW_SIZE 110u
+
+/* Describes a packet, with up to `max_length` characters of its data. */
 void sim_kernel_describe(struct sim_text *text, const uint8_t *bytes,
-                         size_t size);
+                         size_t size, size_t max_length);
 
 /* Delivers a posted packet to a machine with power. */
 void sim_kernels_deliver(struct sim_kernels *kernels, uint32_t from,

@@ -15,8 +15,8 @@
 /* The wait for a retransmission doubles at most this often. */
 #define MAX_BACKOFFS 2u
 
-/* The most characters of data that a description shows. */
-#define PREVIEW_SIZE 110u
+/* A description looks at no more data than this. */
+#define MAX_PREVIEWED_BYTES 1000u
 
 enum packet_kind {
     PACKET_CONNECT,
@@ -593,15 +593,15 @@ static size_t position_of(const uint8_t *bytes, size_t size, const char *text)
 
 /* Appends the printable beginning of the data, without the headers of HTTP. */
 static void add_preview(struct sim_text *text, const uint8_t *bytes,
-                        size_t size)
+                        size_t size, size_t max_length)
 {
-    char preview[PREVIEW_SIZE + 1];
+    char preview[MAX_PREVIEWED_BYTES + 1];
     size_t length = 0;
-    size = size < 1000 ? size : 1000;
+    size = size < MAX_PREVIEWED_BYTES ? size : MAX_PREVIEWED_BYTES;
     size_t line_end = position_of(bytes, size, "\r\n");
     size_t body = position_of(bytes, size, "\r\n\r\n");
     bool is_http = position_of(bytes, line_end, "HTTP/1.") < line_end;
-    for (size_t at = 0; at < size && length < PREVIEW_SIZE; at++) {
+    for (size_t at = 0; at < size && length < max_length; at++) {
         at = is_http && at == line_end && body < size ? body : at;
         if (bytes[at] > ' ' && bytes[at] <= '~') {
             preview[length++] = (char)bytes[at];
@@ -615,7 +615,7 @@ static void add_preview(struct sim_text *text, const uint8_t *bytes,
 }
 
 void sim_kernel_describe(struct sim_text *text, const uint8_t *bytes,
-                         size_t size)
+                         size_t size, size_t max_length)
 {
     struct packet_header header = header_of(bytes);
     sim_text_put(text, header.kind < PACKET_DATAGRAM ? "tcp, " : "udp, ");
@@ -628,7 +628,8 @@ void sim_kernel_describe(struct sim_text *text, const uint8_t *bytes,
     } else if (header.kind == PACKET_UNREACHABLE) {
         sim_text_add(text, "port %u is closed", (unsigned)header.from_port);
     } else if (size > sizeof header || header.kind == PACKET_DATAGRAM) {
-        add_preview(text, bytes + sizeof header, size - sizeof header);
+        add_preview(text, bytes + sizeof header, size - sizeof header,
+                    max_length);
     } else {
         sim_text_put(text, header.is_last ? "closes the connection" : "ack");
     }

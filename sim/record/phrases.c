@@ -9,6 +9,9 @@
 /* A longer time in flight is worth mentioning. */
 #define LONG_WAY_US UINT64_C(50000)
 
+/* Fewer consecutive nodes are listed one by one. */
+#define FEWEST_IN_RANGE 6u
+
 void sim_rec_add_set(struct sim_text *text, const struct sim_set *set)
 {
     bool first = true;
@@ -17,6 +20,32 @@ void sim_rec_add_set(struct sim_text *text, const struct sim_set *set)
         first = false;
     }
     sim_text_add(text, "%s", first ? "no node" : "");
+}
+
+struct sim_phrase sim_rec_nodes(const struct sim_set *set)
+{
+    struct sim_phrase phrase;
+    struct sim_text text = sim_text_in(phrase.text, sizeof phrase.text);
+    uint32_t count = sim_set_count(set);
+    const char *separator = count == 1 ? "node " : "nodes ";
+    for (uint32_t first = sim_set_next(set, SIM_NONE); first != SIM_NONE;) {
+        uint32_t last = first;
+        while (sim_set_next(set, last) == last + 1) {
+            last++;
+        }
+        last = last - first + 1 >= FEWEST_IN_RANGE ? last : first;
+
+        uint32_t next = sim_set_next(set, last);
+        bool ends_list = next == SIM_NONE && text.size > 0;
+        sim_text_add(&text, "%s%u", ends_list ? " and " : separator, first);
+        if (last > first) {
+            sim_text_add(&text, " to %u", last);
+        }
+        separator = ", ";
+        first = next;
+    }
+    sim_text_put(&text, count == 0 ? "no node" : "");
+    return phrase;
 }
 
 const char *sim_rec_input_name(const struct sim_recorder *rec, uint32_t record)

@@ -9,6 +9,9 @@
 /* Appends "1, 2, 4" or "no node". */
 void sim_rec_add_set(struct sim_text *text, const struct sim_set *set);
 
+/* Returns "node 1", "nodes 1, 2 and 4", "nodes 1 to 9" or "no node". */
+struct sim_phrase sim_rec_nodes(const struct sim_set *set);
+
 /* Appends how many voters are in `set`: "2 of 5 voters", or "2 of 3 new voters,
  * 1 of 3 old voters". Appends nothing if `members` is NULL. */
 void sim_rec_add_share(struct sim_text *text, const struct sim_set *set,

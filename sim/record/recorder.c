@@ -176,6 +176,7 @@ void sim_recorder_free(struct sim_recorder *rec)
     free(rec->machines);
     free(rec->records);
     free(rec->messages);
+    free(rec->contents);
     free(rec->operations);
     free(rec->ready);
     free(rec->departed);
@@ -368,6 +369,7 @@ static void note_output(struct sim_recorder *rec, struct rec_record *record,
         record->deadline_us = output->timer.deadline_us;
         break;
     case SIM_OUTPUT_REJECTED:
+        record->rejected |= record->tag == output->rejected.tag;
         record->put_off = output->rejected.reason == SIM_LATER;
         if (record->tag != output->rejected.tag ||
             record->input == SIM_INPUT_READ) {
@@ -472,6 +474,13 @@ uint32_t sim_recorder_send(struct sim_recorder *rec, uint32_t node, uint32_t to,
     rec->has_opaque_messages |= message->kind == SIM_MESSAGE_OTHER;
     rec->has_readable_messages |= message->kind != SIM_MESSAGE_OTHER;
     return (uint32_t)rec->n_messages++;
+}
+
+void sim_recorder_contents(struct sim_recorder *rec, const char *text)
+{
+    assert(rec->n_contents + 1 == rec->n_messages);
+    size_t offset = keep_text(rec, text, strlen(text));
+    SIM_PUSH(rec->contents, rec->n_contents, rec->contents_capacity, offset);
 }
 
 void sim_recorder_leaves(struct sim_recorder *rec, uint32_t number)

@@ -59,6 +59,7 @@ struct rec_record {
     /* The fields from here to `exempt` are for a STEP. */
     bool lease : 1;      /* The READ may be answered by lease. */
     bool accepted : 1;   /* The node accepted the input's request. */
+    bool rejected : 1;   /* It rejected that request. */
     bool put_off : 1;    /* It rejected a request for now (SIM_LATER). */
     bool answered : 1;   /* The READ is answered by now, or needs no answer. */
     bool in_session : 1; /* The PROPOSAL belongs to a session. */
@@ -173,8 +174,13 @@ struct sim_recorder {
     size_t n_records, records_capacity;
     struct rec_message *messages;
     size_t n_messages, messages_capacity;
-    bool has_opaque_messages;         /* Some were SIM_MESSAGE_OTHER. */
-    bool has_readable_messages;       /* Some were of another kind. */
+    bool has_opaque_messages;   /* Some were SIM_MESSAGE_OTHER. */
+    bool has_readable_messages; /* Some were of another kind. */
+    /* If the owner sets this before the run, `contents` has the offset of each
+     * message's description in `texts`. That is expensive. */
+    bool keeps_contents;
+    size_t *contents;
+    size_t n_contents, contents_capacity;
     struct rec_operation *operations; /* The index is their number. */
     size_t n_operations, operations_capacity;
     struct rec_ready *ready;
@@ -182,7 +188,7 @@ struct sim_recorder {
     struct sim_table reads; /* From a node and a tag to its latest READ. */
     struct rec_result *results;
     size_t n_results, results_capacity;
-    char *texts; /* The operations' descriptions, each with its NUL. */
+    char *texts; /* The descriptions, each with its NUL. */
     size_t n_texts, texts_capacity;
     enum sim_check check;         /* The failed check, or SIM_CHECK_COUNT. */
     uint32_t failed_record;       /* The STEP that failed it, or REC_NONE. */
@@ -233,6 +239,8 @@ void sim_recorder_crash(struct sim_recorder *rec, uint32_t node, bool by_write);
  * write. Returns the message's `number` for the two functions below. */
 uint32_t sim_recorder_send(struct sim_recorder *rec, uint32_t node, uint32_t to,
                            const struct sim_message *message);
+/* Records the description of that message, for `keeps_contents`. */
+void sim_recorder_contents(struct sim_recorder *rec, const char *text);
 /* Records that the message leaves its machine. */
 void sim_recorder_leaves(struct sim_recorder *rec, uint32_t number);
 /* Records why a copy of the message was lost, unless another arrived. */

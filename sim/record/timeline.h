@@ -45,7 +45,6 @@ enum sim_state {
     SIM_STATE_LEADING = 1 << 9,      /* a leader in its own view */
     /* the epoch's `leader`; the cluster (SIM_NONE) has it if none leads */
     SIM_STATE_LEADER = 1 << 10,
-    SIM_STATE_NO_MEMBERS = 1 << 11, /* up, but its log has no members */
 
     /* These are for SIM_NONE, which stands for the cluster: */
     SIM_STATE_NO_MAJORITY = 1 << 12,    /* no node can lead */

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "sim/check/checks.h"
-#include "sim/explain/cause_text.h"
 #include "sim/explain/columns.h"
 #include "sim/explain/doubts.h"
 #include "sim/explain/evidence_json.h"
@@ -66,18 +65,17 @@ void sim_simulation_put_evidence(const struct sim_simulation *simulation,
                                  struct sim_json_writer *json, const char *name)
 {
     const struct sim_result *result = &simulation->result;
-    struct sim_symptom symptom;
-    struct sim_diagnosis diagnosis;
+    struct sim_stall_report report;
+    bool stalls = sim_simulation_report_stall(simulation, false, &report);
     struct why_case failure = {.rec = simulation->cluster->recorder,
                                .clients = simulation->clients,
                                .story = story,
-                               .diagnosis = &diagnosis};
+                               .report = stalls ? &report : NULL};
     bool is_stopped =
         result->violated || result->verdict == SIM_VERDICT_CONTRACT;
-    sim_simulation_diagnose(simulation,
-                            is_stopped ? SIM_OBSTACLE_TO_PROGRESS
-                                       : first_missed(result),
-                            &symptom, &diagnosis);
+    const struct sim_symptom symptom =
+        sim_simulation_symptom(simulation, is_stopped ? SIM_OBSTACLE_TO_PROGRESS
+                                                      : first_missed(result));
     if (result->violated) {
         failure.evidence = *sim_checker_evidence(simulation->cluster->checker);
     }
@@ -85,6 +83,9 @@ void sim_simulation_put_evidence(const struct sim_simulation *simulation,
         failure.symptom = &symptom;
     }
     why__put_case(&failure, json, name);
+    if (stalls) {
+        sim_stall_report_clear(&report);
+    }
 }
 
 void sim_simulation_blame(const struct sim_simulation *simulation,
@@ -100,13 +101,11 @@ void sim_simulation_blame(const struct sim_simulation *simulation,
                            blame);
     }
     sim_why_doubt(simulation->cluster->recorder, story, blame);
-    if (result->violated && result->violation.property == SIM_PROGRESS) {
-        struct sim_symptom symptom;
-        struct sim_diagnosis causes;
-        sim_simulation_diagnose(simulation, SIM_OBSTACLE_TO_PROGRESS, &symptom,
-                                &causes);
-        blame->summary =
-            why__summarize_stall(simulation->cluster->recorder, &causes);
+
+    const struct sim_symptom symptom =
+        sim_simulation_symptom(simulation, SIM_OBSTACLE_TO_PROGRESS);
+    if (symptom.stalls) {
+        blame->summary = sim_stall_summarize(&simulation->observer, &symptom);
     }
 }
 

@@ -1,9 +1,7 @@
-/* Asks the diagnosis of stalls why expectations were not met and why there was
- * no progress, and puts the answers into text. */
 #include "sim/run/symptoms.h"
 
-#include "sim/base/text.h"
-#include "sim/explain/cause_text.h"
+#include <assert.h>
+
 #include "sim/explain/explanation.h"
 #include "sim/explain/symptoms.h"
 #include "sim/run/internal.h"
@@ -91,21 +89,36 @@ question_of_progress(const struct sim_simulation *simulation)
     return is_of_progress ? missed : NULL;
 }
 
-void sim_simulation_diagnose(const struct sim_simulation *simulation,
-                             uint32_t number, struct sim_symptom *symptom,
-                             struct sim_diagnosis *diagnosis)
+struct sim_symptom
+sim_simulation_symptom(const struct sim_simulation *simulation, uint32_t number)
 {
     const struct sim_symptom *progress = question_of_progress(simulation);
-    *symptom = (struct sim_symptom){.kind = SIM_SYMPTOM_NONE};
-    diagnosis->count = 0;
     if (number < simulation->result.n_unmet) {
-        *symptom = question_of(simulation, number);
-    } else if (number == SIM_OBSTACLE_TO_PROGRESS && progress != NULL) {
-        *symptom = *progress;
+        return question_of(simulation, number);
     }
-    if (simulation->cluster->recorder != NULL) {
-        sim_stall_diagnose(&simulation->observer, symptom, diagnosis);
+    return number == SIM_OBSTACLE_TO_PROGRESS && progress != NULL
+               ? *progress
+               : (struct sim_symptom){.kind = SIM_SYMPTOM_NONE};
+}
+
+void sim_simulation_keep_contents(struct sim_simulation *simulation)
+{
+    struct sim_recorder *rec = simulation->cluster->recorder;
+    if (rec != NULL) {
+        assert(rec->n_messages == 0);
+        rec->keeps_contents = true;
     }
+}
+
+bool sim_simulation_report_stall(const struct sim_simulation *simulation,
+                                 bool all, struct sim_stall_report *report)
+{
+    const struct sim_symptom *symptom = question_of_progress(simulation);
+    if (symptom == NULL || simulation->cluster->recorder == NULL) {
+        return false;
+    }
+    *report = sim_stall_report_of(&simulation->observer, symptom, all);
+    return true;
 }
 
 uint64_t sim_simulation_rule_step(const struct sim_simulation *simulation)
@@ -116,12 +129,15 @@ uint64_t sim_simulation_rule_step(const struct sim_simulation *simulation)
 bool sim_simulation_tell_obstacle(const struct sim_simulation *simulation,
                                   uint32_t number, char text[SIM_OBSTACLE_SIZE])
 {
-    struct sim_text phrase = sim_text_in(text, SIM_OBSTACLE_SIZE);
-    struct sim_symptom symptom;
-    struct sim_diagnosis diagnosis;
-    sim_simulation_diagnose(simulation, number, &symptom, &diagnosis);
-    why__add_causes(&phrase, simulation->cluster->recorder, &diagnosis, false);
-    return diagnosis.count > 0;
+    const struct sim_symptom symptom =
+        sim_simulation_symptom(simulation, number);
+    text[0] = '\0';
+    if (simulation->cluster->recorder != NULL &&
+        (symptom.stalls || symptom.kind != SIM_SYMPTOM_NONE)) {
+        sim_stall_tell(&simulation->observer, &symptom, text,
+                       SIM_OBSTACLE_SIZE);
+    }
+    return text[0] != '\0';
 }
 
 bool sim_simulation_tell_missed(const struct sim_simulation *simulation,
@@ -139,8 +155,8 @@ bool sim_simulation_tell_missed(const struct sim_simulation *simulation,
         why__explain_first_violation(simulation->cluster->recorder, max_lines,
                                      story);
     } else {
-        why__explain_symptoms(&simulation->observer, symptoms, result->n_unmet,
-                              max_lines, story);
+        why__explain_symptoms(simulation->cluster->recorder, symptoms,
+                              result->n_unmet, max_lines, story);
         why__add_rule_violation(simulation->cluster->recorder,
                                 simulation->scenario->expect.keeps_rules,
                                 story);
@@ -154,6 +170,7 @@ void simulation__explain_stall(const struct sim_simulation *simulation,
 {
     const struct sim_symptom *symptom = question_of_progress(simulation);
     if (symptom != NULL) {
-        why__add_symptom(&simulation->observer, symptom, max_lines, story);
+        why__add_symptom(simulation->cluster->recorder, symptom, max_lines,
+                         story);
     }
 }

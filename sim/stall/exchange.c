@@ -1,14 +1,10 @@
-/* Finds the request that one node of a recorded run repeats to another without
- * achieving its purpose, and adds it to the diagnosis of a stall. */
+#include "sim/stall/exchange.h"
+
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
 #include "sim/configuration.h"
-#include "sim/stall/internal.h"
-
-/* Fewer messages may be one request and its duplicates. */
-#define FEWEST_REPETITIONS 4u
 
 /* What a request is to achieve. If several repeat, the last here is chosen. */
 enum purpose {
@@ -41,7 +37,6 @@ struct series {
     uint64_t count, accepted, declined; /* requests; answers yes; answers no */
     uint64_t same;   /* the latest requests in a row with the same log index */
     uint64_t offset; /* the highest byte offset of a snapshot chunk */
-    const struct rec_message *latest[2]; /* the latest answer no, and yes */
 };
 
 /* The series of requests that one node received, by sender and purpose. */
@@ -118,7 +113,6 @@ static void count_response(struct receiver *receiver,
             is_response(receiver, series, sent)) {
             series->accepted += sent->message.granted ? 1 : 0;
             series->declined += sent->message.granted ? 0 : 1;
-            series->latest[sent->message.granted] = sent;
         }
     }
 }
@@ -181,23 +175,25 @@ static void collect_series(const struct sim_recorder *rec,
 /* Returns whether the series went on for long and until late, and holds the
  * cluster back. A node that asks for votes while another leads does not, and
  * messages that were long in flight only show a queue. */
-static bool blocks_cluster(const struct stall *stall,
+static bool blocks_cluster(const struct sim_recorder *rec,
                            const struct series *series,
                            struct sim_interval time)
 {
     bool campaigns =
         series->purpose == FOR_PRE_VOTE || series->purpose == FOR_VOTE;
-    return series->count >= FEWEST_REPETITIONS &&
+    uint64_t last_us = time.until_us - (time.until_us > time.from_us);
+    return series->count >= SIM_FEWEST_REPETITIONS &&
            series->time.until_us - series->last->left_us <
                sim_length_us(time) / 4 &&
            sim_length_us(series->time) >= sim_length_us(time) / 4 &&
            series->time.until_us > sim_middle_us(time) &&
-           !(campaigns && stall__at_end(stall, time)->leader != SIM_NONE);
+           !(campaigns &&
+             sim_timeline_at(&rec->timeline, last_us)->leader != SIM_NONE);
 }
 
 /* Compares two series. In this order, one wins if it involves the node, is not
  * accepted, has the later purpose, or has a receiver further behind. */
-static bool ranks_higher(const struct stall *stall, uint32_t node,
+static bool ranks_higher(const struct sim_recorder *rec, uint32_t node,
                          const struct series *a, const struct series *b)
 {
     uint64_t ranks[2][5];
@@ -207,7 +203,7 @@ static bool ranks_higher(const struct stall *stall, uint32_t node,
         ranks[i][0] = last->to == node || last->from == node;
         ranks[i][1] = 2 * series->accepted < series->count;
         ranks[i][2] = series->purpose;
-        ranks[i][3] = ~sim_rec_get(stall->rec, last->arrived)->view.last.index;
+        ranks[i][3] = ~sim_rec_get(rec, last->arrived)->view.last.index;
         ranks[i][4] = series->count;
     }
     size_t i = 0;
@@ -215,23 +211,6 @@ static bool ranks_higher(const struct stall *stall, uint32_t node,
         i++;
     }
     return ranks[0][i] > ranks[1][i];
-}
-
-static void add_unless_zero(struct stall *stall, enum sim_cause_kind kind,
-                            uint64_t count)
-{
-    if (count > 0) {
-        STALL_ADD(stall, kind, .count = count);
-    }
-}
-
-static void add_answers(struct stall *stall, enum sim_cause_kind kind,
-                        uint64_t count, const struct rec_message *latest)
-{
-    if (count > 0) {
-        STALL_ADD(stall, kind, .count = count,
-                  .index = (uint64_t)(latest - stall->rec->messages));
-    }
 }
 
 /* Returns whether the request's receiver has neither committed nor stored the
@@ -244,29 +223,14 @@ static bool needs_snapshot(const struct sim_recorder *rec,
            !sim_rec_has_entry(rec, r->tip, request->message.place);
 }
 
-/* A reply to a snapshot may have only a term, and so look like a yes. */
-static void add_accepted(struct stall *stall, const struct series *series)
-{
-    const struct rec_message *latest = series->latest[true];
-    if (series->purpose == FOR_SNAPSHOT && series->accepted > 0 &&
-        needs_snapshot(stall->rec, series->last)) {
-        STALL_ADD(stall, SIM_CAUSE_EXCHANGE_NOT_INSTALLED,
-                  .count = series->accepted,
-                  .index = (uint64_t)(latest - stall->rec->messages),
-                  .entry = series->last->message.place);
-    } else {
-        add_answers(stall, SIM_CAUSE_EXCHANGE_ACCEPTED, series->accepted,
-                    latest);
-    }
-}
-
 /* Returns whether a leader repeats entries that it knows the follower has. */
 static bool repeats_acknowledged(const struct sim_recorder *rec,
                                  const struct series *series)
 {
     const struct rec_message *last = series->last;
     uint64_t end = last->message.place.index + last->message.n_entries;
-    if (series->purpose != FOR_ENTRIES || series->same < FEWEST_REPETITIONS ||
+    if (series->purpose != FOR_ENTRIES ||
+        series->same < SIM_FEWEST_REPETITIONS ||
         series->accepted <= series->declined ||
         sim_rec_get(rec, last->arrived)->view.last.index < end) {
         return false;
@@ -275,72 +239,56 @@ static bool repeats_acknowledged(const struct sim_recorder *rec,
     return sim_set_has(&known, last->to);
 }
 
-static void add_node_state(struct stall *stall, uint32_t record)
-{
-    const struct rec_record *r = sim_rec_get(stall->rec, record);
-    STALL_ADD(stall, SIM_CAUSE_EXCHANGE_STATE, .node = r->node,
-              .entry = r->view.last, .index = r->view.commit_index);
-    sim_set_add(&stall->exchangers, r->node);
-}
-
-/* Adds the series. `snapshots` is that of snapshots between the same nodes,
- * which a leader falls back on if its entries are declined. */
-static void add_series(struct stall *stall, const struct series *series,
-                       const struct series *snapshots)
-{
-    const struct rec_message *last = series->last;
-    STALL_ADD(stall, SIM_CAUSE_EXCHANGE, .time = series->time, .node = last->to,
-              .other = last->from, .message = last->message.kind,
-              .count = series->count);
-    add_unless_zero(stall, SIM_CAUSE_EXCHANGE_EMPTY,
-                    series->purpose == FOR_COMMIT);
-    if (series->purpose == FOR_ENTRIES) {
-        STALL_ADD(stall, SIM_CAUSE_EXCHANGE_ENTRIES, .count = series->same,
-                  .index = last->message.place.index + 1);
-    }
-    add_accepted(stall, series);
-    add_answers(stall,
-                series->purpose == FOR_SNAPSHOT ? SIM_CAUSE_EXCHANGE_INCOMPLETE
-                                                : SIM_CAUSE_EXCHANGE_DECLINED,
-                series->declined, series->latest[false]);
-    add_unless_zero(stall, SIM_CAUSE_EXCHANGE_UNANSWERED,
-                    series->purpose != FOR_HANDOVER &&
-                        series->accepted + series->declined == 0);
-    if (repeats_acknowledged(stall->rec, series)) {
-        STALL_ADD(stall, SIM_CAUSE_EXCHANGE_SENT_AGAIN, .node = last->from);
-    }
-    if (series->purpose != FOR_SNAPSHOT &&
-        snapshots->accepted >= FEWEST_REPETITIONS) {
-        STALL_ADD(stall, SIM_CAUSE_EXCHANGE_SNAPSHOTS,
-                  .count = snapshots->accepted,
-                  .entry = snapshots->last->message.place);
-    }
-    add_node_state(stall, last->made);
-    add_node_state(stall, last->arrived);
-}
-
-bool stall__exchange(struct stall *stall, const struct sim_symptom *symptom)
+static struct series find_series(const struct sim_recorder *rec,
+                                 const struct sim_symptom *symptom)
 {
     struct receiver *receiver = sim_calloc(1, sizeof *receiver);
     struct series best = {0};
-    struct series snapshots = {0};
-    for (uint32_t node = 1; node <= stall->rec->n; node++) {
-        collect_series(stall->rec, symptom->time, node, receiver);
-        for (uint32_t from = 1; from <= stall->rec->n; from++) {
+    for (uint32_t node = 1; node <= rec->n; node++) {
+        collect_series(rec, symptom->time, node, receiver);
+        for (uint32_t from = 1; from <= rec->n; from++) {
             for (enum purpose purpose = 0; purpose < N_PURPOSES; purpose++) {
                 const struct series *series = &receiver->from[from][purpose];
-                if (blocks_cluster(stall, series, symptom->time) &&
+                if (blocks_cluster(rec, series, symptom->time) &&
                     (best.count == 0 ||
-                     ranks_higher(stall, symptom->node, series, &best))) {
+                     ranks_higher(rec, symptom->node, series, &best))) {
                     best = *series;
-                    snapshots = receiver->from[from][FOR_SNAPSHOT];
                 }
             }
         }
     }
     free(receiver);
-    if (best.count > 0) {
-        add_series(stall, &best, &snapshots);
+    return best;
+}
+
+struct sim_exchange sim_exchange_find(const struct sim_recorder *rec,
+                                      const struct sim_symptom *symptom)
+{
+    const struct sim_exchange none = {.last = NULL};
+    if (!symptom->stalls) {
+        return none;
     }
-    return best.count > 0;
+
+    /* A node that refuses to start is behind whatever the others exchange. */
+    struct sim_interval time = symptom->time;
+    const struct sim_epoch *end = sim_timeline_at(
+        &rec->timeline, time.until_us - (time.until_us > time.from_us));
+    if ((end->of[symptom->node].states & SIM_STATE_REFUSING) != 0) {
+        return none;
+    }
+
+    const struct series series = find_series(rec, symptom);
+    if (series.count == 0) {
+        return none;
+    }
+    return (struct sim_exchange){
+        .last = series.last,
+        .count = series.count,
+        .same = series.same,
+        .accepted = series.accepted,
+        .declined = series.declined,
+        .is_snapshot_needed =
+            series.purpose == FOR_SNAPSHOT && needs_snapshot(rec, series.last),
+        .is_acknowledged = repeats_acknowledged(rec, &series),
+    };
 }

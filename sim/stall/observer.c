@@ -37,8 +37,6 @@ static void note_machines(const struct sim_stall_observer *observer,
             state_if(sim_set_has(&clocks, node), SIM_STATE_CLOCK_FAULTY) |
             state_if(machine->requests_cut + machine->responses_cut > 0,
                      SIM_STATE_NO_CLIENTS) |
-            state_if(up && sim_configuration_is_empty(&machine->members),
-                     SIM_STATE_NO_MEMBERS) |
             state_if(up && machine->view.role == SIM_LEADER, SIM_STATE_LEADING);
     }
     epoch->of[epoch->leader].states |= SIM_STATE_LEADER;

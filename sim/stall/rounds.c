@@ -120,8 +120,8 @@ static enum sim_vote_outcome outcome_of_loss(const struct sim_recorder *rec,
         return is_request ? SIM_VOTE_LOST : SIM_VOTE_RESPONSE_LOST;
     case REC_RECEIVER_DOWN:
         return is_request ? SIM_VOTE_DOWN : SIM_VOTE_LATE;
-    case REC_NEVER_LEFT: /* Its sender went down before. */
-        return is_request ? SIM_VOTE_DISK : SIM_VOTE_DOWN;
+    case REC_NEVER_LEFT: /* It waited for a write until a crash or the end. */
+        return SIM_VOTE_DISK;
     case REC_DISCARDED:
     case REC_ARRIVED:
         break;

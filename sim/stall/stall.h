@@ -1,16 +1,13 @@
-/* The diagnosis of stalls: why something did not happen that was expected, or
- * happened too often.
- * A symptom is such a miss. Causes come from the timeline (faults, leaders and
- * members over time) and from the recorded steps of the nodes: failed
- * elections, missing answers, slow disks. */
+/* A symptom is something that a run was expected to do and did not, or did too
+ * often. A stall is the symptom of a failed check of progress. */
 #ifndef SIM_STALL_H
 #define SIM_STALL_H
 
-#include "sim/stall/causes.h"
+#include "sim/record/queries.h"
 #include "sim/stall/observer.h"
 
 enum sim_symptom_kind {
-    SIM_SYMPTOM_NONE, /* nothing can be said, unless `node` refuses to start */
+    SIM_SYMPTOM_NONE,           /* none of those below */
     SIM_SYMPTOM_FEW_ELECTIONS,  /* no leader was elected, or too few were */
     SIM_SYMPTOM_MANY_ELECTIONS, /* too many elections, or too many terms */
     SIM_SYMPTOM_OTHER_LEADER,   /* `node` is not the final leader */
@@ -45,29 +42,5 @@ struct sim_symptom {
     bool stalls;        /* whether it is a failure of a liveness check */
     uint64_t waited_us; /* how long that check had run before `time` */
 };
-
-/* Finds the causes, if any, in a run with a recorder. They point into the
- * symptom. */
-void sim_stall_diagnose(const struct sim_stall_observer *observer,
-                        const struct sim_symptom *symptom,
-                        struct sim_diagnosis *diagnosis);
-
-/* Returns the most informative part of the time in question: usually the
- * longest in which nothing came. */
-struct sim_interval sim_stall_focus(const struct sim_stall_observer *observer,
-                                    const struct sim_symptom *symptom);
-
-/* Finds what a leader waited for during sim_stall_focus(), whatever the main
- * cause is. The first cause has the leader and the time. There is none if no
- * node led, or the symptom is not about commits, reads or answers. */
-void sim_stall_diagnose_leader(const struct sim_stall_observer *observer,
-                               const struct sim_symptom *symptom,
-                               struct sim_diagnosis *diagnosis);
-
-/* Returns how long these nodes took on average to store an entry, from when it
- * was in their logs, or 0 if they stored none. */
-uint64_t sim_stall_write_us(const struct sim_recorder *rec,
-                            const struct sim_set *nodes,
-                            struct sim_interval time);
 
 #endif

@@ -25,7 +25,8 @@ static struct sim_interval recent_part(const struct sim_timeline *timeline,
                                        const struct sim_wait *wait)
 {
     struct sim_interval time = {wait->from_us, wait->until_us};
-    size_t last = sim_timeline_find(timeline, stall__last_us(time));
+    size_t last = sim_timeline_find(
+        timeline, time.until_us - (time.until_us > time.from_us));
     if (last - sim_timeline_find(timeline, time.from_us) >=
         SIM_TIMELINE_RECENT / 2) {
         time.from_us =
@@ -34,11 +35,9 @@ static struct sim_interval recent_part(const struct sim_timeline *timeline,
     return time;
 }
 
-static void blame_no_majority(const struct stall *stall, struct sim_wait *wait)
+static void blame_no_majority(const struct sim_epoch *epoch,
+                              struct sim_wait *wait)
 {
-    const struct sim_cause *cause = &stall->diagnosis->causes[0];
-    const struct sim_epoch *epoch =
-        sim_timeline_at(stall->timeline, cause->time.from_us);
     wait->reason = SIM_WAIT_NO_MAJORITY;
     for (uint32_t node = 1; node <= epoch->n; node++) {
         uint32_t states = epoch->of[node].states;
@@ -53,25 +52,27 @@ static void blame_no_majority(const struct stall *stall, struct sim_wait *wait)
         wait->hung = wait->hung ||
                      (states & SIM_STATES_NOT_WORKING) == SIM_STATE_DISK_HUNG;
     }
-    struct sim_set working = sim_set_without(&cause->nodes, &wait->nodes);
-    wait->split = cause->kind == SIM_CAUSE_NO_MAJORITY &&
-                  sim_configuration_is_quorum(&epoch->members, &working);
+    struct sim_set members = sim_configuration_members(&epoch->members);
+    struct sim_set working = sim_set_without(&members, &wait->nodes);
+    wait->split =
+        (epoch->of[SIM_NONE].states & SIM_STATE_ONLY_WITNESSES) == 0 &&
+        sim_configuration_is_quorum(&epoch->members, &working);
 }
 
 /* Sets the reason to what lasted longest, and returns for how long. */
-static uint64_t blame_longest_fault(const struct stall *stall,
+static uint64_t blame_longest_fault(const struct sim_stall_observer *observer,
                                     struct sim_interval time,
                                     struct sim_wait *wait)
 {
-    bool hides_role = stall->cluster->traits.hides_role;
-    uint64_t leaderless_us =
-        sim_timeline_extent(stall->timeline, time, SIM_NONE, SIM_STATE_LEADER)
-            .us;
+    bool hides_role = observer->cluster->traits.hides_role;
+    uint64_t leaderless_us = sim_timeline_extent(observer->timeline, time,
+                                                 SIM_NONE, SIM_STATE_LEADER)
+                                 .us;
     uint64_t longest_us = hides_role ? 0 : leaderless_us;
     wait->reason = longest_us > 0 ? SIM_WAIT_NO_LEADER : SIM_WAIT_NO_ANSWER;
     for (size_t i = 0; i < sizeof reasons_by_state / sizeof *reasons_by_state;
          i++) {
-        uint64_t us = sim_timeline_extent(stall->timeline, time, wait->node,
+        uint64_t us = sim_timeline_extent(observer->timeline, time, wait->node,
                                           reasons_by_state[i].states)
                           .us;
         bool names_leader = reasons_by_state[i].reason == SIM_WAIT_CUT_OFF;
@@ -88,23 +89,23 @@ static uint64_t blame_longest_fault(const struct stall *stall,
 
 /* Looks for another reason if nothing was wrong with the server for long. If
  * there is none, `wait->reason` stays, because a fault lost a request. */
-static void blame_other(const struct stall *stall, struct sim_interval time,
-                        struct sim_wait *wait)
+static void blame_other(const struct sim_stall_observer *observer,
+                        struct sim_interval time, struct sim_wait *wait)
 {
-    const struct sim_cluster *cluster = stall->cluster;
+    const struct sim_cluster *cluster = observer->cluster;
     struct sim_set members = sim_configuration_members(cluster->members);
     struct sim_set faulty =
-        sim_timeline_nodes(stall->timeline, time, SIM_STATE_DISK_FAULTY,
+        sim_timeline_nodes(observer->timeline, time, SIM_STATE_DISK_FAULTY,
                            (sim_length_us(time) + 1) / 2);
     struct sim_set absent =
-        sim_timeline_nodes(stall->timeline, time, SIM_STATE_DOWN, 0);
+        sim_timeline_nodes(observer->timeline, time, SIM_STATE_DOWN, 0);
     if (!sim_set_has(&members, wait->node)) {
         wait->reason = SIM_WAIT_NOT_MEMBER;
     } else if (!sim_baseline_explains(cluster, &faulty, &absent, wait)) {
         wait->reason =
             wait->entries_before > 0 ? SIM_WAIT_BACKLOG : wait->reason;
         wait->lossy = sim_network_loses(cluster->network);
-        wait->bandwidth = stall->scenario->network.bandwidth;
+        wait->bandwidth = cluster->scenario->network.bandwidth;
     }
 }
 
@@ -123,14 +124,15 @@ static void note_relevant_limits(const struct sim_scenario *scenario,
 
 void stall__judge_wait(struct sim_wait_judge *judge, struct sim_wait *wait)
 {
-    struct sim_diagnosis diagnosis;
     const struct sim_stall_observer *observer =
         (const struct sim_stall_observer *)judge;
-    struct stall stall = stall__begin(observer, &diagnosis);
-    const struct sim_timeline *timeline = stall.timeline;
+    const struct sim_cluster *cluster = observer->cluster;
+    const struct sim_timeline *timeline = observer->timeline;
     struct sim_interval time = recent_part(timeline, wait);
     uint64_t all_us = sim_length_us(time);
-    uint64_t backlog = sim_backlog_size(stall.cluster);
+    uint64_t backlog = sim_backlog_size(cluster);
+    struct sim_extent lack =
+        sim_timeline_extent(timeline, time, SIM_NONE, SIM_STATE_NO_MAJORITY);
     struct sim_interval whole = {wait->from_us, wait->until_us};
     wait->leaderless_us = sim_timeline_extent(&observer->leaderless, whole,
                                               SIM_NONE, SIM_STATE_LEADER)
@@ -141,51 +143,29 @@ void stall__judge_wait(struct sim_wait_judge *judge, struct sim_wait *wait)
             .last_us;
     /* More entries than clients: some are of attempts before the latest. */
     wait->entries_before =
-        backlog > stall.scenario->workload.clients ? backlog : 0;
+        backlog > cluster->scenario->workload.clients ? backlog : 0;
     if (wait->end == SIM_WAIT_FORGOTTEN) {
         wait->reason = SIM_WAIT_SESSION_CLOSED;
-        wait->max_sessions = stall.scenario->raft.max_sessions;
-    } else if (stall__no_majority(&stall, time)) {
-        blame_no_majority(&stall, wait);
+        wait->max_sessions = cluster->scenario->raft.max_sessions;
+    } else if (lack.us > 0 && lack.us >= all_us / 3) {
+        blame_no_majority(sim_timeline_at(timeline, lack.longest.from_us),
+                          wait);
     } else if (2 * sim_timeline_extent(timeline, time, SIM_NONE,
                                        SIM_STATE_OUT_OF_REACH)
                        .us >=
                all_us) {
         wait->reason = SIM_WAIT_OUT_OF_REACH;
     } else if (wait->node == SIM_NONE) { /* The client had no leader to ask. */
-        wait->reason = stall.cluster->traits.hides_role ? SIM_WAIT_NO_ANSWER
-                                                        : SIM_WAIT_NO_LEADER;
+        wait->reason = cluster->traits.hides_role ? SIM_WAIT_NO_ANSWER
+                                                  : SIM_WAIT_NO_LEADER;
     } else {
-        note_relevant_limits(stall.scenario, wait);
+        note_relevant_limits(cluster->scenario, wait);
         sim_set_add(&wait->nodes, wait->node);
-        uint64_t longest_us = blame_longest_fault(&stall, time, wait);
+        uint64_t longest_us = blame_longest_fault(observer, time, wait);
         if (wait->reason != SIM_WAIT_LEADER_CUT_OFF &&
             longest_us * (wait->reason == SIM_WAIT_NO_LEADER ? 3 : 2) <
                 all_us) {
-            blame_other(&stall, time, wait);
+            blame_other(observer, time, wait);
         }
-    }
-}
-
-void stall__slow_response(struct stall *stall,
-                          const struct sim_symptom *symptom)
-{
-    const struct sim_wait *wait = symptom->wait;
-    struct sim_interval time = recent_part(stall->timeline, wait);
-    if (wait->reason == SIM_WAIT_NO_MAJORITY) {
-        stall__no_majority(stall, time);
-    } else if (wait->reason == SIM_WAIT_NO_LEADER) {
-        stall__lost_rounds(stall, SIM_NONE, time);
-    } else if (wait->lossy || wait->reason == SIM_WAIT_LINKS) {
-        struct stall_traffic traffic =
-            stall__traffic(stall, SIM_NONE, SIM_NONE, time);
-        stall__losses(stall, &traffic);
-    }
-    uint32_t n_reasons = 0;
-    for (int i = 0; i < SIM_WAIT_REASON_COUNT; i++) {
-        n_reasons += symptom->waits.late_by[i] > 0;
-    }
-    if (n_reasons > 1) {
-        STALL_ADD(stall, SIM_CAUSE_LATE_RESPONSES, .waits = &symptom->waits);
     }
 }

@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "sim/node/set_json.h"
+#include "sim/trace/contents.h"
 #include "sim/trace/json.h"
 
 void trace_json__position(struct sim_trace *trace, const char *name,
@@ -151,7 +152,7 @@ void trace_json__message(struct sim_trace *trace, const char *name,
     struct sim_message message = {.kind = SIM_MESSAGE_OTHER};
     char text[SIM_DESCRIPTION_SIZE] = "";
     trace->node_type->classify(bytes, size, &message);
-    trace__describe(trace, bytes, size, text);
+    sim_trace_describe(trace->node_type, bytes, size, text);
     sim_json_open_object(json, name);
     sim_json_put_text(json, "kind", sim_message_kind_name(message.kind));
     sim_json_put_number(json, "term", message.term);

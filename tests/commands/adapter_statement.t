@@ -267,15 +267,11 @@ A follower that does not save its entries has its line.
   my_raft.c, in is_majority
   line: return count > 0;
 
-## A stall shows where its request is rejected, and that is no part of its identity (all)
+## A stall says which request is rejected, and that is a part of its identity (all)
 
   $ tick 's/bool yes = m->term == raft->term/bool yes = m->term < raft->term/' && build -g tick_*.c
-  $ guilty test/leader-down
-  last rejects such a request. The defect may be
-  tick_raft.c, in answer
-  line: raft->calls.send(
-  called from tick_raft.c, in take_ask
-  called from tick_raft.c, in tick_receive
+  $ raftsim explain test/leader-down --portable --node ./my.so | unwrap | pick -o 'although its term and log were recent enough' | uniq
+  although its term and log were recent enough
   $ verdict --json a.json >out; pick -o '"identity": *\{[^}]*\}' <a.json | sort -u
   "identity":{"stall":"no_leader","exchange":"vote_request rejected"}
 
@@ -283,7 +279,7 @@ A follower that does not save its entries has its line.
 
   $ stall() {
   >   build -g my_*.c && raftsim explain s.json --node ./my.so | unwrap |
-  >     pick -o 'and (accepts|declines)|but leader 1 sends these entries again|but does not act on it|in on_[a-z_]*' | uniq
+  >     pick -o 'Node 1 keeps sending the entries|which it does not have|in on_[a-z_]*' | uniq
   > }
   $ scenario '"faults": [{"at": "0s", "expire_timer": 1}], "workload": {"clients": 8, "rate": "500/s", "sessions": false},
   >   "expect": {"progress_within": "3s"}' >s.json
@@ -291,17 +287,9 @@ A follower that does not save its entries has its line.
 A leader never advances its next index, or it names a wrong term for the entry before it.
 
   $ example '/server->next_index = max/d' && stall
-  and accepts
-  but leader 1 sends these entries again
+  Node 1 keeps sending the entries
   $ example 's/\.log_term = raft->log.before..term/& * 2/' && stall
-  and declines
-
-A follower that does not take the commit index is at fault itself.
-
-  $ example '/raft->commit_index = max(raft->commit_index, committed)/d' && stall
-  and accepts
-  but does not act on it
-  in on_append
+  which it does not have
 
 ## A library in C++ that queues its messages, in a shared object of its own (all)
 

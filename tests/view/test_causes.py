@@ -272,7 +272,7 @@ class Causes(unittest.TestCase):
 
     def test_a_stall_shows_what_was_missing(self):
         self.open("no-majority")
-        self.assertEqual(self.texts(".card .few"), ["\u2715 1 of 3, needs 2"])
+        self.assertIn("no majority of the voters", self.texts(".card .way")[0])
         self.open("stall")
         self.assertIn("rejection", self.texts(".card .traffic")[0])
 
@@ -283,11 +283,18 @@ class Causes(unittest.TestCase):
             list(links), ["1 \u2192 2", "2 \u2192 1", "1 \u2192 3", "3 \u2192 1"]
         )
         [way] = self.texts(".card .way")
-        count = way.partition("node 2 gets ")[2].split()[0]
-        self.assertRegex(links["1 \u2192 2"], f"^{count} ")
-        self.assertNotIn(way, self.texts("#narrative p"))
+        self.assertRegex(way, r"Node 2 accepted none and rejected \d+")
+        self.assertEqual(self.texts("#narrative .sentences"), [])
+
+    def test_a_stall_has_all_parts_of_its_report(self):
+        self.open("stall")
         self.page.press("v")
-        self.assertIn(way, self.texts("#narrative p"))
+        faults, counts, messages, steps = self.texts("#narrative .sentences")
+        self.assertIn("no node, link or disk had a fault", faults)
+        self.assertRegex(self.texts("#narrative .table")[0], r"1 +leader")
+        self.assertIn("Node 2 accepted none", counts)
+        self.assertRegex(messages, r"2 -> 1, \d+ times: append_response")
+        self.assertIn("node 2 restarts", steps)
 
     def test_the_messages_of_a_long_stall_are_only_counted(self):
         self.open("long-stall")

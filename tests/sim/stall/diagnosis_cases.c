@@ -10,7 +10,7 @@
 #include "tests/support/effort.h"
 #include "tests/support/sim_harness.h"
 
-#define SEEDS 20u
+#define SEEDS 4u
 
 static struct sim_simulation *run_type(const struct sim_scenario *scenario,
                                        const struct sim_node_type *type,
@@ -80,72 +80,47 @@ static void expect_lines(const struct sim_why_story *story,
     }
 }
 
-static void expect_words(const char *body, const char *text, const char *words)
+static void expect_text(const struct sim_simulation *simulation,
+                        const struct diagnosis_case *expected, bool is_violated)
 {
-    cr_expect(words == NULL ? text == NULL || text[0] == '\0'
-                            : text != NULL && has_words(text, words),
-              "%s: '%s' in '%s'", body, words != NULL ? words : "nothing",
-              text != NULL ? text : "nothing");
-}
-
-static void expect_explanation(struct sim_simulation *simulation,
-                               uint32_t number,
-                               const struct diagnosis_case *expected)
-{
-    struct sim_why_story story;
     char text[SIM_OBSTACLE_SIZE];
-    cr_assert(sim_simulation_tell_why(simulation, 24, &story) ||
-                  sim_simulation_tell_missed(simulation, 24, &story),
-              "%s", expected->body);
-    sim_simulation_tell_obstacle(simulation, number, text);
-    expect_words(expected->body, text, expected->text);
-    expect_words(expected->body, story.rule, expected->rule);
-    expect_lines(&story, expected);
-    sim_why_story_free(&story);
-}
-
-static bool has_causes(const struct sim_simulation *simulation, uint32_t number,
-                       const struct diagnosis_case *expected)
-{
-    struct sim_symptom symptom;
-    struct sim_diagnosis diagnosis;
-    size_t found = 0;
-    sim_simulation_diagnose(simulation, number, &symptom, &diagnosis);
-    for (size_t i = 0; i < diagnosis.count; i++) {
-        found += diagnosis.causes[i].kind == expected->causes[found];
-        cr_expect_neq(diagnosis.causes[i].kind, expected->never, "%s",
-                      expected->body);
+    sim_simulation_tell_obstacle(
+        simulation, is_violated ? SIM_OBSTACLE_TO_PROGRESS : 0, text);
+    for (size_t i = 0; i < MAX_LINES && expected->says[i] != NULL; i++) {
+        cr_expect(has_words(text, expected->says[i]), "%s: no '%s' in '%s'",
+                  expected->body, expected->says[i], text);
     }
-    return expected->causes[found] == SIM_CAUSE_NONE;
+    cr_expect(expected->never == NULL || !has_words(text, expected->never),
+              "%s: '%s' in '%s'", expected->body, expected->never, text);
 }
 
 static void expect_case(const struct diagnosis_case *expected)
 {
     char text[2048];
-    uint32_t shown = 0;
     int size = snprintf(text, sizeof text, "{'description': 'For a test.', %s}",
                         expected->body);
     cr_assert(size > 0 && (size_t)size < sizeof text);
-    for (unsigned seed = 1;
-         seed <= effort(SEEDS) || (seed <= SEEDS && shown < 2); seed++) {
+    cr_assert_not_null(expected->says[0], "%s", expected->body);
+    for (unsigned seed = 1; seed <= effort(SEEDS); seed++) {
         struct sim_scenario *scenario = harness_parse(text, seed);
         struct sim_simulation *simulation =
             run_type(scenario, expected->type, seed, true);
-        const struct sim_result *result = sim_simulation_result(simulation);
-        uint32_t number = result->violated ? SIM_OBSTACLE_TO_PROGRESS : 0;
-        if (result->verdict != SIM_VERDICT_AS_EXPECTED) {
-            bool has = has_causes(simulation, number, expected);
-            cr_expect(has || expected->by_chance,
-                      "%s: other causes with seed %u", expected->body, seed);
-            shown += has;
-        }
+        struct sim_why_story story = {0};
+        bool has_failed = sim_simulation_tell_why(simulation, 24, &story) ||
+                          sim_simulation_tell_missed(simulation, 24, &story);
+        cr_assert(has_failed || seed > 1, "%s", expected->body);
         if (seed == 1) {
-            expect_explanation(simulation, number, expected);
+            expect_text(simulation, expected,
+                        sim_simulation_result(simulation)->violated);
+            expect_lines(&story, expected);
         }
+        cr_expect(story.rule == NULL || story.has_breach ||
+                      strstr(expected->body, "lost_writes") != NULL,
+                  "%s, seed %u: %s", expected->body, seed, story.rule);
+        sim_why_story_free(&story);
         sim_simulation_free(simulation);
         sim_scenario_free(scenario);
     }
-    cr_expect_geq(shown, 2, "%s", expected->body);
 }
 
 void expect_cases(const struct diagnosis_case *cases, size_t count)

@@ -2,6 +2,7 @@ units += {'sim_stall': files(
   'diagnosis_cases.c',
   'test_symptoms.c',
   'test_causes.c',
+  'test_report.c',
   'test_stall.c',
 )}
 

@@ -8,7 +8,6 @@
 
 #include "sim/base/text.h"
 #include "sim/clients/waits.h"
-#include "sim/explain/cause_text.h"
 #include "sim/record/queries.h"
 #include "sim/record/timeline.h"
 #include "sim/run/internal.h"
@@ -110,24 +109,36 @@ static bool commits_new_entry(const struct sim_recorder *rec,
     return false;
 }
 
-/* Asserts that the unmet expectation `number` has causes, and that nothing new
- * is committed while the diagnosis says that no majority works. Returns whether
- * it says so. */
-static bool check_diagnosis(struct sim_simulation *simulation, uint32_t number,
-                            const struct sim_symptom *symptom,
-                            const struct sim_diagnosis *diagnosis,
-                            unsigned seed)
+/* Asserts that nothing new is committed while the report says that no majority
+ * works. Returns whether it says so. */
+static bool check_report(struct sim_simulation *simulation, uint32_t number,
+                         unsigned seed)
 {
+    const struct sim_recorder *rec = simulation->cluster->recorder;
+    const struct sim_symptom symptom =
+        sim_simulation_symptom(simulation, number);
     char text[SIM_OBSTACLE_SIZE];
-    sim_simulation_tell_obstacle(simulation, number, text);
-    cr_assert(symptom->wait != NULL || symptom->kind == SIM_SYMPTOM_NONE ||
-                  diagnosis->count > 0,
-              "seed %u: %u", seed, number);
-    bool claims = diagnosis->count > 0 &&
-                  diagnosis->causes[0].kind == SIM_CAUSE_NO_MAJORITY;
-    cr_assert_not(claims && commits_new_entry(simulation->cluster->recorder,
-                                              diagnosis->causes[0].time),
-                  "seed %u: %s", seed, text);
+    bool has_text = sim_simulation_tell_obstacle(simulation, number, text);
+    cr_assert(has_text || symptom.kind == SIM_SYMPTOM_NONE, "seed %u: %u", seed,
+              number);
+    cr_assert(!has_text || text[strlen(text) - 1] == '.', "%s", text);
+
+    struct sim_interval time = symptom.time;
+    if (symptom.wait != NULL) {
+        time = (struct sim_interval){symptom.wait->from_us,
+                                     symptom.wait->until_us};
+    }
+    struct sim_interval lack =
+        sim_timeline_extent(&rec->timeline, time, SIM_NONE,
+                            SIM_STATE_NO_MAJORITY)
+            .longest;
+    bool claims = strstr(text, "no majority of the voters") != NULL;
+    cr_assert(!claims || sim_length_us(lack) > 0, "seed %u: %s", seed, text);
+    cr_assert_not(claims && commits_new_entry(rec, lack), "seed %u: %s", seed,
+                  text);
+    cr_assert(claims || symptom.wait == NULL ||
+                  symptom.wait->reason != SIM_WAIT_NO_MAJORITY,
+              "seed %u: %s", seed, text);
     return claims;
 }
 
@@ -143,20 +154,15 @@ Test(stall, diagnoses_hold_under_random_faults)
         struct sim_simulation *recorded = run_to_end(scenario, seed, true);
         const struct sim_result *result = sim_simulation_result(plain);
         for (uint32_t i = 0; i < result->n_unmet; i++) {
-            struct sim_symptom symptom;
-            struct sim_diagnosis diagnosis;
-            sim_simulation_diagnose(recorded, i, &symptom, &diagnosis);
+            const struct sim_symptom symptom =
+                sim_simulation_symptom(recorded, i);
             cr_assert_str_eq(result->unmet[i].text,
                              sim_simulation_result(recorded)->unmet[i].text);
-            claims += check_diagnosis(recorded, i, &symptom, &diagnosis, seed);
+            claims += check_report(recorded, i, seed);
             const struct sim_wait *wait = symptom.wait;
             if (wait == NULL) {
                 continue;
             }
-            bool lacks = diagnosis.count > 0 &&
-                         diagnosis.causes[0].kind == SIM_CAUSE_NO_MAJORITY;
-            cr_assert_eq(lacks, wait->reason == SIM_WAIT_NO_MAJORITY, "seed %u",
-                         seed);
             if (wait->client == result->longest_wait.client &&
                 wait->from_us == result->longest_wait.from_us) {
                 cr_assert_eq(wait->reason, result->longest_wait.reason,
@@ -170,34 +176,6 @@ Test(stall, diagnoses_hold_under_random_faults)
     }
     cr_assert_geq(compared, SEEDS / 4);
     cr_assert_geq(claims, SEEDS);
-}
-
-/* An unknown name between braces would end the process. */
-Test(stall, each_kind_of_cause_has_words)
-{
-    struct sim_scenario *scenario =
-        harness_parse("{'description': 'd', 'duration': '1s'}", 1);
-    struct sim_simulation *simulation = run_to_end(scenario, 1, true);
-    const struct sim_recorder *rec = simulation->cluster->recorder;
-    struct sim_wait_counts waits = {.late_by = {1}};
-    struct sim_round round = {0};
-    cr_assert(sim_round_next(rec, (struct sim_interval){0, SIM_NEVER}, &round));
-    for (int kind = SIM_CAUSE_FAULTS_AT_END + 1; kind < SIM_CAUSE_KIND_COUNT;
-         kind++) {
-        char words[SIM_OBSTACLE_SIZE];
-        struct sim_text text = sim_text_in(words, sizeof words);
-        struct sim_diagnosis diagnosis = {
-            .count = 1,
-            .causes = {{.kind = (enum sim_cause_kind)kind,
-                        .record = round.record,
-                        .vote = SIM_VOTE_DOWN,
-                        .waits = &waits}}};
-        why__add_causes(&text, rec, &diagnosis, false);
-        cr_expect(text.size > 0 && strpbrk(words, "{|}") == NULL, "%d: %s",
-                  kind, words);
-    }
-    sim_simulation_free(simulation);
-    sim_scenario_free(scenario);
 }
 
 /* The reason is the same wherever a report speaks of the wait. */
@@ -276,11 +254,11 @@ Test(stall, nothing_is_concluded_from_kinds_that_are_not_classified)
     } cases[] = {
         {"'faults': [{'at': '1s', 'crash': 'leader'}], 'expect': "
          "{'elections_at_most': 1}",
-         "campaigned in term", "never heard"},
+         "won 2 elections", "asked no node"},
         {"'faults': [{'at': '1s', 'disk': {'nodes': 'followers', 'fsync': "
          "'5s'}}], 'raft': {'check_quorum': false}, 'expect': {'during': "
          "[{'from': '1100ms', 'commits_at_least': 9}]}",
-         "nothing is committed", "no answer ever"},
+         "no entry was committed", "acknowledgement"},
     };
     struct sim_node_type type = sim_raft_node_type;
     type.classify = NULL;
@@ -306,7 +284,7 @@ Test(stall, a_leader_elected_in_the_last_step_leads_at_the_end)
         " {'after': '1ms', 'restart': 'all'},"
         " {'after': '0s', 'expire_timer': 2}], 'expect': {'leader': 3}}",
         &sim_raft_node_type, 1, words);
-    cr_expect_not_null(strstr(words, "node 2 was elected"), "%s", words);
+    cr_expect_not_null(strstr(words, "Node 2 has led term 2"), "%s", words);
 }
 
 Test(stall, leaders_that_nothing_shows_are_not_said_to_be_missing)
@@ -320,8 +298,8 @@ Test(stall, leaders_that_nothing_shows_are_not_said_to_be_missing)
         "{'description': 'd', 'duration': '1s', 'expect': "
         "{'reads_at_least': 999, 'progress_within': 'never'}}",
         &type, 1, words);
-    cr_expect_not_null(strstr(words, "were answered"), "%s", words);
-    cr_expect_null(strstr(words, "no leader"), "%s", words);
+    cr_expect_not_null(strstr(words, "and answered"), "%s", words);
+    cr_expect_null(strstr(words, "o node led"), "%s", words);
 }
 
 /* This happens in a run that its first step stops. */
@@ -331,9 +309,9 @@ Test(stall, no_election_is_missed_in_no_time)
         harness_parse("{'description': 'd', 'duration': '1s'}", 1);
     struct sim_simulation *simulation = run_to_end(scenario, 1, true);
     struct sim_symptom symptom = {.kind = SIM_SYMPTOM_FEW_ELECTIONS};
-    struct sim_diagnosis diagnosis;
-    sim_stall_diagnose(&simulation->observer, &symptom, &diagnosis);
-    cr_expect_eq(diagnosis.count, 0);
+    char text[SIM_OBSTACLE_SIZE];
+    sim_stall_tell(&simulation->observer, &symptom, text, sizeof text);
+    cr_expect_null(strstr(text, "never campaigned"), "%s", text);
     sim_simulation_free(simulation);
     sim_scenario_free(scenario);
 }
@@ -348,7 +326,7 @@ Test(stall, a_state_machine_that_takes_time_is_named)
         "{'at': '1s', 'crash': 2}], 'expect': {'during': ["
         "{'from': '1100ms', 'until': '2s', 'commits_at_least': 5}]}}",
         &sim_raft_node_type, 1, words);
-    cr_expect(strstr(words, "3 waits for its state machine"), "%s", words);
+    cr_expect(strstr(words, "3 waited for its state machine"), "%s", words);
     cr_expect(strstr(words, "host of node 3 was late by up to 2.0"), "%s",
               words);
 }

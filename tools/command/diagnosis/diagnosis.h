@@ -93,8 +93,9 @@ struct diagnosis {
     const char *rule, *headline;
     /* Whether the step caused the failure, and did not only break a rule. */
     bool led_there;
-    /* If progress stopped: a sentence on the likely cause, and the request that
-     * keeps failing, such as "append_request rejected". Each may be NULL. */
+    /* If progress stopped: sentences on what the nodes did, and the request
+     * that keeps failing, such as "append_request rejected". Each may be NULL.
+     */
     const char *clue, *exchange;
     /* The kind of message that the guilty step has handled, or NULL. */
     const char *message;
@@ -180,6 +181,9 @@ struct sim_phrase diagnosis_line_suffix(const struct diagnosis_frame *frame);
 /* Prints what the guilty step did wrong, if the failure was traced to it. */
 void diagnosis_print_cause(const struct diagnosis *diagnosis, unsigned indent,
                            FILE *out);
+
+/* Drops the lines around the statement, so that its stack fits a screen. */
+void diagnosis_shorten_source(struct diagnosis *diagnosis);
 
 /* Prints the guilty statement with the lines around it, and its callers. */
 void diagnosis_print_statement(const struct diagnosis *diagnosis, FILE *out);

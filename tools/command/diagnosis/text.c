@@ -64,6 +64,19 @@ void diagnosis_print_cause(const struct diagnosis *diagnosis, unsigned indent,
     }
 }
 
+void diagnosis_shorten_source(struct diagnosis *diagnosis)
+{
+    struct diagnosis_location *location = &diagnosis->statement.location;
+    for (size_t i = 0; i < location->n_frames; i++) {
+        struct diagnosis_frame *frame = &location->frames[i];
+        if (frame->n_source > 0) {
+            frame->source += frame->line - frame->source_from;
+            frame->source_from = frame->line;
+            frame->n_source = i == 0 ? 1 : 0;
+        }
+    }
+}
+
 void diagnosis_print_statement(const struct diagnosis *diagnosis, FILE *out)
 {
     const struct diagnosis_statement *statement = &diagnosis->statement;

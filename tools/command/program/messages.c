@@ -161,7 +161,7 @@ void program__describe(const uint8_t *bytes, size_t size, char *text)
     char keys[SIM_DESCRIPTION_SIZE];
     struct sim_text line = sim_text_in(text, SIM_DESCRIPTION_SIZE);
     if (sim_kernel_is_packet(bytes, size)) {
-        sim_kernel_describe(&line, bytes, size);
+        sim_kernel_describe(&line, bytes, size, SIM_KERNEL_PREVIEW_SIZE);
         return;
     }
     if (sim_json_open_foreign(&json, (const char *)bytes, size)) {

@@ -91,18 +91,12 @@ void report_print_coverage(const struct report *report, FILE *out)
     }
 }
 
+/* Prints what was seen in the time of a stall or of a missed expectation. */
 static void print_obstacle(FILE *out, const char *obstacle, unsigned width)
 {
     if (obstacle[0] != '\0') {
-        char *text = sim_format("In the way: %s.", obstacle);
-        terminal_wrap(out, text, 6, width);
-        free(text);
+        terminal_wrap(out, obstacle, 6, width);
     }
-}
-
-void report_print_obstacle(const char *obstacle, FILE *out)
-{
-    print_obstacle(out, obstacle, terminal_width(out));
 }
 
 /* Returns one line that names a violation or a broken contract, or NULL. */
@@ -216,7 +210,7 @@ static void print_unmet(FILE *out, const struct runner_outcome *outcome,
         bool is_same = obstacle != NULL && obstacle[0] != '\0' &&
                        strcmp(obstacle, outcome->obstacles[i]) == 0;
         obstacle = outcome->obstacles[i];
-        print_obstacle(out, is_same ? "the same" : obstacle, width);
+        print_obstacle(out, is_same ? "" : obstacle, width);
     }
 }
 
@@ -450,25 +444,12 @@ void report_print_verdict(const struct report *report, FILE *out)
     }
 }
 
-/* Leaves of the source only the statement, so that the stack fits a screen. */
-static void keep_only_own_line(struct diagnosis_location *location)
-{
-    for (size_t i = 0; i < location->n_frames; i++) {
-        struct diagnosis_frame *frame = &location->frames[i];
-        if (frame->n_source > 0) {
-            frame->source += frame->line - frame->source_from;
-            frame->source_from = frame->line;
-            frame->n_source = i == 0 ? 1 : 0;
-        }
-    }
-}
-
 /* Prints the last lines of a program, and where it has crashed or hung. */
 static void print_notes(FILE *out, const struct report *report)
 {
     struct diagnosis diagnosis = diagnosis_of_notes(
         report->options->simulation.node_type, &report->outcome->result);
-    keep_only_own_line(&diagnosis.statement.location);
+    diagnosis_shorten_source(&diagnosis);
     diagnosis_print_statement(&diagnosis, out);
     diagnosis_print_shared(&diagnosis, out);
     const struct sim_result *result = &report->outcome->result;

@@ -94,9 +94,6 @@ void report_print(const struct report *report, FILE *out);
 bool report_has_property(const struct report *report,
                          enum sim_property property);
 
-/* Prints "In the way: " and what blocked progress, unless `obstacle` is "". */
-void report_print_obstacle(const char *obstacle, FILE *out);
-
 /* Prints the scenario's unmet expectations, if any, for `raftsim explain`. It
  * leaves out redundant ones. */
 void report_print_unmet(const struct runner_outcome *outcome, FILE *out);

@@ -13,6 +13,7 @@
 #include "sim/base/text.h"
 #include "sim/run/expectations.h"
 #include "sim/run/records.h"
+#include "sim/run/symptoms.h"
 #include "sim/trace/listener.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/guard/guard.h"
@@ -349,6 +350,9 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
     }
     if (options->samples != NULL) {
         sim_simulation_sample(simulation, options->samples);
+    }
+    if (options->inspector != NULL) {
+        sim_simulation_keep_contents(simulation);
     }
     sim_simulation_listen(simulation, options->listener);
     program_follow(live.options.node_type, simulation);

@@ -271,10 +271,8 @@ static bool stands_still(const struct sim_result *end)
 static void find_stall(struct sim_simulation *simulation,
                        const struct times *times, struct failing_run *run)
 {
-    struct sim_symptom symptom;
-    struct sim_diagnosis none;
-    sim_simulation_diagnose(simulation, SIM_OBSTACLE_TO_PROGRESS, &symptom,
-                            &none);
+    const struct sim_symptom symptom =
+        sim_simulation_symptom(simulation, SIM_OBSTACLE_TO_PROGRESS);
     run->stalls =
         symptom.stalls || stands_still(sim_simulation_result(simulation));
     if (symptom.stalls) {

@@ -103,8 +103,9 @@
  * @property {Step[]} steps The steps that led to the failure, by time.
  * @property {(Finding & {step: Step, line?: number}) | null} cause The step that is blamed for
  *   breaking a rule of Raft, if any. `line` is its position in `steps`.
- * @property {Finding & {from_us?: number, until_us?: number}} failure What the run failed with.
- *   The times are the start and end of a stall (a span without progress), if it is one.
+ * @property {Finding & {from_us?: number, until_us?: number,
+ *   report?: {title: string, text: string, is_table: boolean}[]}} failure What the run failed with.
+ *   A stall (a span without progress) has its start and end, and the parts of its report.
  */
 
 /**

@@ -105,11 +105,14 @@ export function buildNarrative(scene, choose) {
     add(`The guilty step, ${guilty.step}`, `Node ${guilty.node} ${guilty.text}.`);
   }
   add("What was violated", violation?.text);
-  add("In the way", explanation.in_the_way);
-  add("The property says", property);
+  const report = scene.evidence?.failure.report ?? [];
+  for (const { title, text, is_table } of report) {
+    parts.push(make("h2", title), make(is_table ? "pre.table" : "p.sentences", text.trimEnd()));
+  }
+  add("The property says", report.length > 0 ? null : property);
   for (const item of unmetOf(explanation)) {
     add(`Expected: ${item.pointer}`, `${item.text}.`);
-    add("In the way", item.in_the_way);
+    add("In that time", item.in_the_way);
   }
   add(guilty || explanation.headline ? "What went wrong" : "The node broke its contract", contract);
   if (marks.length > 0) {

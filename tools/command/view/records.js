@@ -134,11 +134,11 @@
  *   text: string, headline: string} | null} [violation] The violated property, if any.
  * @property {string | null} [property] A sentence that states the violated property.
  * @property {{pointer: string, text: string, in_the_way?: string}[]} [unmet] The scenario's missed
- *   expectations: each one's JSON `pointer` in the scenario, what was missed, and what blocked it.
+ *   expectations: each one's JSON `pointer` in the scenario, what was missed, and what was seen.
  * @property {string} [contract] A text on how a node broke the rules of its interface to the
  *   simulator.
  * @property {string} [headline] A one-line summary of `contract`.
- * @property {string} [in_the_way] What kept the cluster from making progress.
+ * @property {string} [in_the_way] What was seen while the cluster made no progress.
  * @property {NarrativeLine[]} [steps] The explanation's lines in order of time: only those steps
  *   and events, such as faults, that led to the failure.
  * @property {string | null} [rule] The rule of Raft that a step broke.

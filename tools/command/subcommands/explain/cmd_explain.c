@@ -14,13 +14,16 @@
 #include "sim/faults/asks.h"
 #include "sim/node/traits.h"
 #include "sim/random/recording.h"
+#include "sim/run/symptoms.h"
 #include "sim/simulation.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/option_types.h"
 #include "tools/command/cli/options.h"
+#include "tools/command/cli/output.h"
 #include "tools/command/cli/progress_bar.h"
+#include "tools/command/cli/screenful.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/artifact.h"
@@ -40,6 +43,7 @@
 #include "tools/command/runner/other_rafts.h"
 #include "tools/command/runner/runner.h"
 #include "tools/command/subcommands/explain/explain_mermaid.h"
+#include "tools/command/subcommands/explain/explain_stall.h"
 #include "tools/command/subcommands/explain/explain_step.h"
 #include "tools/command/subcommands/explain/explain_table.h"
 
@@ -66,6 +70,14 @@ struct explanation {
     struct sim_remarks remarks;
 };
 
+/* Takes the report of a stall from the run, before that is freed. */
+struct stall_inspector {
+    struct runner_inspector base;
+    bool all;
+    bool stalls; /* Whether `report` is filled in. */
+    struct sim_stall_report report;
+};
+
 static const char *const formats[] = {
     [AS_TEXT] = "text", [AS_JSON] = "json", [AS_MERMAID] = "mermaid", NULL};
 
@@ -88,7 +100,9 @@ static const struct option_row options[] = {
      OPTION_FIELD(struct explanation, all),
      .help = "Print every step found on the way to the violation, not only the "
              "nearest ones, every thread that waits, and more of the lines "
-             "that were printed before a client program's finding. With "
+             "that were printed before a client program's finding. For a "
+             "stall, print the whole report, and the faults and elections of "
+             "its time. With "
              "--step, print the whole logs."},
     {.name = "step",
      .value = "N",
@@ -166,16 +180,14 @@ static void print_no_rule_broken(const struct explanation *explanation,
                   " hides its state.";
     } else if (n_off > 0) {
         message = text;
-    } else if (outcome->obstacles[SIM_OBSTACLE_TO_PROGRESS][0] != '\0') {
-        message = "No step above breaks a rule of the paper or the "
-                  "dissertation; the failure comes from what was in the way.";
     }
     print_paragraph("The rule", message, out);
 }
 
-/* Prints the rule, and which step breaks it. The step's own line says how. */
-static void print_rule(const struct sim_why_story *narrative, bool is_violated,
-                       FILE *out)
+/* Returns the rule and which step breaks it, to be freed. It also says how,
+ * unless `has_table` and the step's own line does. */
+static char *describe_rule(const struct sim_why_story *narrative,
+                           bool is_violated, bool has_table)
 {
     const struct sim_why_line *violation = &narrative->breach;
     struct sim_text text = {0};
@@ -186,13 +198,12 @@ static void print_rule(const struct sim_why_story *narrative, bool is_violated,
         if (is_violated && !narrative->breach_on_path) {
             sim_text_put(&text, ", which was not traced to the violation");
         }
-        if (!narrative->told) {
+        if (!has_table) {
             sim_text_add(&text, ": it %s", violation->text);
         }
         sim_text_put(&text, ".");
     }
-    print_paragraph("The rule", text.bytes, out);
-    free(text.bytes);
+    return text.bytes;
 }
 
 /* Prints the diagnosed cause, or else the violation's headline. A violation
@@ -221,7 +232,6 @@ static void print_violation(const struct runner_outcome *outcome,
     struct sim_phrase title =
         sim_phrase("What was violated, in step %" PRIu64, violation->step);
     print_paragraph(title.text, violation->text, out);
-    report_print_obstacle(outcome->obstacles[SIM_OBSTACLE_TO_PROGRESS], out);
     if (narrative->rule == NULL ||
         (narrative->has_breach && !narrative->breach_on_path)) {
         print_paragraph("The property says",
@@ -272,7 +282,10 @@ static void print_narrative(const struct explanation *explanation,
     report_print_unmet(&explanation->outcome, out);
     if (narrative->rule != NULL &&
         (narrative->has_breach || result->violated || !is_contract)) {
-        print_rule(narrative, result->violated, out);
+        char *rule =
+            describe_rule(narrative, result->violated, narrative->told);
+        print_paragraph("The rule", rule, out);
+        free(rule);
     } else if (result->violated) {
         print_no_rule_broken(explanation, out);
     }
@@ -289,10 +302,9 @@ static void print_code_diagnosis(const struct explanation *explanation,
         diagnosis_print_statement(diagnosis, out);
         diagnosis_print_shared(diagnosis, out);
     }
-    if (diagnosis->n_threads > 0) {
+    if (diagnosis->n_threads > 0 && (all || diagnosis->threads->is_suspect)) {
         print_heading("The threads at the end", out);
-        diagnosis_print_threads(diagnosis, all || !diagnosis->threads->is_stuck,
-                                out);
+        diagnosis_print_threads(diagnosis, all, out);
     }
     if (diagnosis->n_printed > 0 && notes_of_finding(explanation) == NULL) {
         print_heading("The last lines", out);
@@ -344,13 +356,14 @@ static void print_missing_features(const struct subject *subject, FILE *out)
     free(names.bytes);
 }
 
-static void print_title(const struct explanation *explanation, FILE *out)
+static void print_title(const struct explanation *explanation,
+                        bool with_description, FILE *out)
 {
     const struct subject *subject = &explanation->subject;
     terminal_print(out, TERMINAL_TITLE, input_name(subject->path));
     fprintf(out, ", seed %" PRIu64, subject->runner.simulation.seed);
     report_end_verdict(&subject->runner, out);
-    if (subject->scenario->description != NULL) {
+    if (subject->scenario->description != NULL && with_description) {
         terminal_wrap(out, subject->scenario->description, 2,
                       terminal_width(out));
     }
@@ -404,24 +417,76 @@ static void explain_as_json(const struct explanation *explanation,
     free(repeat);
 }
 
-static void explain_as_text(const struct explanation *explanation,
-                            const struct sim_why_story *narrative, FILE *out)
+static void print_ending(const struct explanation *explanation, FILE *out)
 {
-    print_title(explanation, out);
+    char *repeat = subject_repeat(&explanation->subject);
+    fprintf(out, "\nTo see the whole run: %s --trace -\n", repeat);
+    free(repeat);
+}
+
+/* Returns the rows that the title, the headline and the last line leave. */
+static unsigned rows_for_stall(const struct explanation *explanation, FILE *out)
+{
+    struct output_capture frame;
+    output_capture_begin(&frame);
+    print_title(explanation, false, frame.file);
+    print_headline(explanation, frame.file);
+    print_ending(explanation, frame.file);
+    char *text = output_capture_end(&frame);
+    unsigned taken = screenful_rows(text, terminal_width(out));
+    free(text);
+    return taken < EXPLAIN_STALL_ROWS ? EXPLAIN_STALL_ROWS - taken : 0;
+}
+
+static void print_stall(struct explanation *explanation,
+                        const struct sim_why_story *narrative,
+                        const struct sim_stall_report *report, FILE *out)
+{
+    char *rule =
+        narrative->has_breach ? describe_rule(narrative, true, false) : NULL;
+    const struct explained_stall stall = {
+        .violation = explanation->outcome.result.violation.text,
+        .rule = rule,
+        .report = report,
+        .diagnosis = &explanation->diagnosis,
+        .all = explanation->all};
+    if (!explanation->all) {
+        diagnosis_shorten_source(&explanation->diagnosis);
+    }
+    print_headline(explanation, out);
+    explain_print_stall(&stall, rows_for_stall(explanation, out), out);
+    if (explanation->all && narrative->told) {
+        explain_print_table(narrative, NULL, true, out);
+    }
+    free(rule);
+}
+
+/* `stall` is NULL unless the run has stalled. */
+static void explain_as_text(struct explanation *explanation,
+                            const struct sim_why_story *narrative,
+                            const struct sim_stall_report *stall, FILE *out)
+{
+    bool is_short = stall != NULL && !explanation->all;
+    print_title(explanation, !is_short, out);
     if (narrative == NULL) {
         print_no_failure(explanation, out);
         report_print_remarks(&explanation->remarks, out);
         return;
     }
-    print_narrative(explanation, narrative, out);
-    print_code_diagnosis(explanation, out);
+
+    if (stall != NULL) {
+        print_stall(explanation, narrative, stall, out);
+    } else {
+        print_narrative(explanation, narrative, out);
+        print_code_diagnosis(explanation, out);
+    }
     if (explanation->when) {
         print_when_decided(&explanation->inevitability, out);
     }
-    report_print_remarks(&explanation->remarks, out);
-    char *repeat = subject_repeat(&explanation->subject);
-    fprintf(out, "\nTo see the whole run: %s --trace -\n", repeat);
-    free(repeat);
+    if (!is_short) {
+        report_print_remarks(&explanation->remarks, out);
+    }
+    print_ending(explanation, out);
 }
 
 static void explain_as_mermaid(const struct subject *subject,
@@ -443,6 +508,16 @@ static enum exit_code exit_code_of(const struct sim_result *result)
                : EXIT_UNEXPECTED;
 }
 
+static void take_stall(struct runner_inspector *base,
+                       const struct sim_simulation *simulation,
+                       const struct sim_why_story *story)
+{
+    struct stall_inspector *self = (struct stall_inspector *)base;
+    (void)story;
+    self->stalls =
+        sim_simulation_report_stall(simulation, self->all, &self->report);
+}
+
 static enum exit_code explain(struct isolated_work *self)
 {
     struct explanation *explanation = (struct explanation *)self;
@@ -453,10 +528,12 @@ static enum exit_code explain(struct isolated_work *self)
     progress_bar_start(&bar);
     subject->runner.remarks =
         subject->artifact.scenario == NULL ? &explanation->remarks : NULL;
-    bool is_explained =
-        runner_explain(subject->scenario, &subject->runner, &bar,
-                       explanation->all ? 0 : DEFAULT_MAX_LINES,
-                       &explanation->outcome, &narrative);
+    struct stall_inspector stall = {{take_stall}, .all = explanation->all};
+    struct runner_options inspected = subject->runner;
+    inspected.inspector = &stall.base;
+    bool is_explained = runner_explain(subject->scenario, &inspected, &bar,
+                                       explanation->all ? 0 : DEFAULT_MAX_LINES,
+                                       &explanation->outcome, &narrative);
     if (explanation->format != AS_MERMAID) {
         explanation->diagnosis = diagnosis_make(
             subject->scenario, &subject->runner, &explanation->outcome);
@@ -470,13 +547,15 @@ static enum exit_code explain(struct isolated_work *self)
         if (is_explained) {
             sim_why_story_free(&narrative);
         }
+        sim_stall_report_clear(&stall.report);
         diagnosis_clear(&explanation->diagnosis);
         return EXIT_BAD_INPUT;
     }
     const struct sim_why_story *shown = is_explained ? &narrative : NULL;
     switch (explanation->format) {
     case AS_TEXT:
-        explain_as_text(explanation, shown, stdout);
+        explain_as_text(explanation, shown, stall.stalls ? &stall.report : NULL,
+                        stdout);
         break;
     case AS_JSON:
         explain_as_json(explanation, shown, stdout);
@@ -490,6 +569,7 @@ static enum exit_code explain(struct isolated_work *self)
     if (is_explained) {
         sim_why_story_free(&narrative);
     }
+    sim_stall_report_clear(&stall.report);
     diagnosis_clear(&explanation->diagnosis);
     return exit_code_of(&explanation->outcome.result);
 }

@@ -8,6 +8,7 @@
 
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
+#include "sim/explain/state_table.h"
 #include "sim/explain/why.h"
 #include "sim/record/recorder.h"
 #include "sim/run/records.h"
@@ -19,7 +20,6 @@
 #include "tools/command/program/notes.h"
 #include "tools/command/report/report.h"
 #include "tools/command/runner/runner.h"
-#include "tools/command/subcommands/explain/explain_state.h"
 
 /* Each of the first four members is a callback, which finds the others. */
 struct examination {
@@ -67,7 +67,7 @@ static void take_state(struct runner_inspector *inspector,
     for (uint32_t i = 0; i < rec->n_records; i++) {
         if (rec->records[i].kind == REC_STEP &&
             rec->records[i].step == self->step) {
-            explain_add_state(&self->state, rec, i, self->all);
+            sim_why_add_state_table(&self->state, rec, i, self->all);
         }
     }
 }
@@ -95,7 +95,7 @@ static void print_step(struct examination *self,
         terminal_hang(stdout, TERMINAL_PLAIN, line + margin, (unsigned)margin,
                       width);
     }
-    printf("\n%s", self->state.bytes);
+    printf("\nThis is the state after the step:\n%s", self->state.bytes);
     if (result->violated && result->violation.step == self->step) {
         printf("\nA property is violated:\n");
         terminal_wrap(stdout, result->violation.text, 2, width);

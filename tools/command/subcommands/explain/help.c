@@ -27,11 +27,15 @@ static const struct help_line description[] = {
      "broken rule is the only failure (--rules), the walk begins at that "
      "step."},
     {NULL,
-     "If expectations of the scenario were missed instead, or the cluster made "
-     "no progress, there is no step to walk back from. Then it prints what "
-     "happened in the time in question: faults, leaders, elections that "
-     "failed and for want of whose votes, and whose answers a leader waited "
-     "for. After each expectation it says what was in the way."},
+     "If the cluster made no progress, there is no step to walk back from. "
+     "The report of such a stall has at most 50 lines. It shows the active "
+     "faults, the state of each node, what the nodes did and failed to do, the "
+     "messages that repeat, and the last steps that changed something. It "
+     "cites a rule only if a node broke it."},
+    {NULL,
+     "If expectations of the scenario were missed, it prints the faults, "
+     "leaders and lost elections of that time. After each expectation it says "
+     "what the nodes did, and which settings limited them."},
     {NULL,
      "All of that is observed from outside, so it works for every Raft. For "
      "one in Python or Go, the run is then repeated, and the state is read "
@@ -43,8 +47,9 @@ static const struct help_line description[] = {
      "the lost change, with the write to a file that followed and the read at "
      "the restart. If a vote was cleared within its term, it is the statement "
      "that cleared it. The mistake is often in a condition or a call next to "
-     "it. After a stall, the output shows where the threads wait, which of "
-     "them holds a lock, and the exceptions that they keep catching. If the "
+     "it. After a stall, the output shows where threads are stuck, which "
+     "thread holds their lock, and the exceptions that they keep catching. If "
+     "the "
      "statement is not known, none is shown."},
     {NULL, "For an adapter that was built with -g, the guilty step is repeated "
            "in copies of the process. That shows the statement in its library, "
@@ -90,8 +95,9 @@ static const struct help_line json_output[] = {
     {"run_steps, run_time_us", "how long the run was: \"steps\" and "
                                "\"virtual_time_us\" of 'raftsim run --json'"},
     {"property", "what the violated property promises, or null"},
-    {"unmet", "each item can have \"in_the_way\": what was in the way; and "
-              "\"cut_short\" if the run ended before it was due"},
+    {"unmet",
+     "each item can have \"in_the_way\": what was seen in its time; and "
+     "\"cut_short\" if the run ended before it was due"},
     {"in_the_way", "the same for a cluster that makes no progress"},
     {"traced", "whether a way back was found; if not, \"steps\" has at most "
                "the step of the violation"},
@@ -104,16 +110,15 @@ static const struct help_line json_output[] = {
      "\"message\" if the step is about one that leaves, and the name of "
      "the \"rule\" that it breaks. These names never change"},
     {"steps_left_out", "how many more --all would show"},
-    {"rule", "the rule that was broken, or, for missed expectations, the one "
-             "that was in the way; or null"},
+    {"rule", "the rule that was broken, or null"},
     {"first_breach", "the guilty step, in the same form, or null"},
     {"diagnosis",
      "what 'raftsim test' and 'raftsim view' show too; any key may be missing. "
      "The \"step\" and \"node\" to blame, the \"rule\", a \"headline\", and "
      "whether the failure was traced back to it (\"led_there\"). "
-     "A stall has its \"clue\" as a sentence, and an \"exchange\" if one "
-     "kind of request keeps failing. If that is answered, and no rule is to "
-     "blame, the step is that of the last answer. "
+     "A stall has its \"clue\" with the same sentences, and an \"exchange\" if "
+     "one "
+     "kind of request keeps failing. "
      "\"statement\" is a place, and says \"what\" it did, as the protocol of "
      "programs names that, also as a \"text\", in which \"step\" it ran, and "
      "whether that was \"lost\". With \"symptom\", it may only be where the "

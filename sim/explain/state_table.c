@@ -1,4 +1,4 @@
-#include "tools/command/subcommands/explain/explain_state.h"
+#include "sim/explain/state_table.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -8,6 +8,7 @@
 #include "sim/base/numbers.h"
 #include "sim/model/log_tree.h"
 #include "sim/node.h"
+#include "sim/record/phrases.h"
 #include "sim/record/queries.h"
 
 #define LINE_WIDTH 80u
@@ -15,10 +16,16 @@
 /* The logs get at most this many columns without --all. */
 #define DEFAULT_COLUMNS 20u
 
+/* So many different snapshots are named without --all. */
+#define DEFAULT_SNAPSHOTS 3u
+
 struct node_state {
     bool is_up;
     struct sim_view view;
     sim_tip log;
+    /* Those that it counts by. NULL if it is down, or they cannot be read. */
+    const struct sim_configuration *members;
+    uint64_t change_index; /* The last change of the members in its log. */
 };
 
 /* Consecutive indexes that look alike in each log. */
@@ -52,7 +59,10 @@ static struct node_state state_of(const struct sim_recorder *rec, uint32_t node,
     const struct rec_record *disk = sim_rec_disk(rec, node, record);
     bool is_up = memory->kind != REC_CRASH;
     if (is_up || rec->machines[node].traits.owns_storage) {
-        return (struct node_state){is_up, memory->view, memory->tip};
+        return (struct node_state){is_up, memory->view, memory->tip,
+                                   is_up ? sim_rec_members_of(rec, latest)
+                                         : NULL,
+                                   sim_rec_change_in(rec, memory->tip).index};
     }
     return (struct node_state){.view.hard_state = disk->disk, .log = disk->tip};
 }
@@ -286,8 +296,7 @@ static void add_notes(struct sim_text *text, const struct table *table)
     const struct sim_traits *traits = &table->machine->traits;
     const uint32_t fields =
         SIM_SHOWS_ROLE | SIM_SHOWS_HARD_STATE | SIM_SHOWS_COMMIT_INDEX;
-    sim_text_add(text, "This is the state after the step.\n%s\n",
-                 note_on_logs(table));
+    sim_text_add(text, "%s\n", note_on_logs(table));
     if (strchr(text->bytes, '?') != NULL) {
         sim_text_put(text, "?: The node does not show this.\n");
     } else if ((table->machine->type->shows & fields) != fields) {
@@ -303,13 +312,6 @@ static void add_notes(struct sim_text *text, const struct table *table)
     for (uint32_t id = 1; id <= table->n_nodes; id++) {
         const struct node_state *node = &table->nodes[id];
         has_crashed = has_crashed || (!node->is_up && has_started(node));
-        if (node->view.snapshot.index > 0 && !traits->hides_log) {
-            sim_text_add(
-                text,
-                "s: Node %" PRIu32 " has a snapshot up to entry %" PRIu64
-                " of term %" PRIu64 ".\n",
-                id, node->view.snapshot.index, node->view.snapshot.term);
-        }
     }
     if (has_crashed && !traits->hides_role) {
         sim_text_add(text, "A node that is down shows %s.\n",
@@ -319,12 +321,111 @@ static void add_notes(struct sim_text *text, const struct table *table)
     }
 }
 
-void explain_add_state(struct sim_text *text, const struct sim_recorder *rec,
-                       uint32_t record, bool all)
+static bool has_same_snapshot(const struct node_state *a,
+                              const struct node_state *b)
+{
+    return sim_position_compare(a->view.snapshot, b->view.snapshot) == 0;
+}
+
+/* Returns the index of a change that the node has not committed, or 0. */
+static uint64_t open_change(const struct node_state *node)
+{
+    return node->change_index > node->view.commit_index ? node->change_index
+                                                        : 0;
+}
+
+static bool has_same_members(const struct node_state *a,
+                             const struct node_state *b)
+{
+    return b->members != NULL && open_change(a) == open_change(b) &&
+           sim_configuration_equal(a->members, b->members);
+}
+
+/* Returns the nodes that are like node `id`, or none if an earlier one is. */
+static struct sim_set group_of(const struct table *table, uint32_t id,
+                               bool (*is_alike)(const struct node_state *,
+                                                const struct node_state *))
+{
+    struct sim_set group = {{0}};
+    for (uint32_t other = 1; other <= table->n_nodes; other++) {
+        if (is_alike(&table->nodes[id], &table->nodes[other])) {
+            sim_set_add(&group, other);
+        }
+    }
+    return sim_set_next(&group, SIM_NONE) == id ? group : (struct sim_set){{0}};
+}
+
+/* Without `all`, many different snapshots share one line. */
+static void add_snapshots(struct sim_text *text, const struct table *table,
+                          bool all)
+{
+    struct sim_text lines = {0};
+    uint32_t n_lines = 0;
+    for (uint32_t id = 1; id <= table->n_nodes; id++) {
+        struct sim_position end = table->nodes[id].view.snapshot;
+        struct sim_set group = group_of(table, id, has_same_snapshot);
+        if (end.index > 0 && !sim_set_is_empty(&group) &&
+            !table->machine->traits.hides_log) {
+            sim_text_add(&lines, "s: The snapshot of %s ends with %s.\n",
+                         sim_rec_nodes(&group).text,
+                         sim_phrase_entry(end).text);
+            n_lines++;
+        }
+    }
+    if (n_lines > 0) {
+        sim_text_put(text, all || n_lines <= DEFAULT_SNAPSHOTS
+                               ? lines.bytes
+                               : "s: The entry is in a snapshot; --all shows "
+                                 "the terms of these.\n");
+    }
+    free(lines.bytes);
+}
+
+static void add_members(struct sim_text *text, const struct table *table)
+{
+    struct sim_text lines = {0};
+    for (uint32_t id = 1; id <= table->n_nodes; id++) {
+        const struct node_state *node = &table->nodes[id];
+        struct sim_set group = node->members != NULL
+                                   ? group_of(table, id, has_same_members)
+                                   : (struct sim_set){{0}};
+        if (sim_set_is_empty(&group)) {
+            continue;
+        }
+
+        sim_text_add(&lines, "For %s, ", sim_rec_nodes(&group).text);
+        if (sim_configuration_is_empty(node->members)) {
+            sim_text_put(&lines, "there are no members");
+        } else {
+            sim_text_put(&lines, "the members are ");
+            sim_rec_add_members(&lines, node->members);
+        }
+        if (open_change(node) > 0) {
+            sim_text_add(&lines, "; entry %" PRIu64 " is uncommitted",
+                         open_change(node));
+        }
+        sim_text_put(&lines, ".\n");
+    }
+
+    /* A reader takes all nodes for voters unless told otherwise. */
+    const struct sim_configuration all = sim_configuration_of(table->n_nodes);
+    bool is_plain = true;
+    for (uint32_t id = 1; id <= table->n_nodes && is_plain; id++) {
+        const struct sim_configuration *own = table->nodes[id].members;
+        is_plain = own == NULL || sim_configuration_equal(own, &all);
+    }
+    if (!is_plain && !table->machine->traits.hides_commits) {
+        sim_text_put(text, lines.bytes);
+    }
+    free(lines.bytes);
+}
+
+void sim_why_add_state_table(struct sim_text *text,
+                             const struct sim_recorder *rec, uint32_t record,
+                             bool all)
 {
     struct table table = {.tree = rec->tree,
-                          .machine =
-                              &rec->machines[sim_rec_get(rec, record)->node],
+                          .machine = &rec->machines[1],
                           .n_nodes = rec->n,
                           .term_width = (int)strlen("term"),
                           .commit_width = (int)strlen("commit")};
@@ -352,6 +453,8 @@ void explain_add_state(struct sim_text *text, const struct sim_recorder *rec,
     } while (block.first < table.n_columns);
 
     add_notes(text, &table);
+    add_snapshots(text, &table, all);
+    add_members(text, &table);
     if (first > 0) {
         sim_text_add(text,
                      "The entries before index %" PRIu64

@@ -1,28 +1,23 @@
-/* Measures the messages, writes, commits and client waits in an interval of a
- * recorded run, to diagnose a stall. */
+#include "sim/stall/throughput.h"
+
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "sim/configuration.h"
-#include "sim/stall/internal.h"
 
-static void count_message(struct stall_counts *counts,
+static void count_message(struct sim_traffic_counts *counts,
                           const struct rec_message *sent)
 {
     counts->sent++;
     counts->arrived += sent->arrived != REC_NONE;
-    if (sent->outcome == REC_LOST_BY_CHANCE) {
-        counts->lost++;
-        counts->last_lost = sent;
-    }
+    counts->lost += sent->outcome == REC_LOST_BY_CHANCE;
 }
 
-struct stall_traffic stall__traffic(const struct stall *stall, uint32_t from,
-                                    uint32_t to, struct sim_interval time)
+struct sim_traffic sim_traffic_of(const struct sim_recorder *rec, uint32_t from,
+                                  uint32_t to, struct sim_interval time)
 {
-    const struct sim_recorder *rec = stall->rec;
-    struct stall_traffic traffic = {.from = from, .to = to};
+    struct sim_traffic traffic = {.mean_us = 0};
     uint64_t took_us = 0;
     for (size_t i = 0; i < rec->n_messages; i++) {
         const struct rec_message *sent = &rec->messages[i];
@@ -34,17 +29,7 @@ struct stall_traffic stall__traffic(const struct stall *stall, uint32_t from,
         count_message(&traffic.all, sent);
         count_message(&traffic.by_kind[sent->message.kind], sent);
         if (sent->arrived != REC_NONE) {
-            uint64_t arrived_us = sim_rec_get(rec, sent->arrived)->time_us;
-            took_us += arrived_us - sent->left_us;
-            traffic.in_flight += arrived_us >= time.until_us;
-        }
-        traffic.in_flight += sent->outcome == REC_IN_FLIGHT;
-        if (sent->message.kind == SIM_MESSAGE_INSTALL_REQUEST &&
-            (traffic.snapshot == NULL ||
-             sent->message.place.index >
-                 traffic.snapshot->message.place.index)) {
-            traffic.snapshots++;
-            traffic.snapshot = sent;
+            took_us += sim_rec_get(rec, sent->arrived)->time_us - sent->left_us;
         }
     }
     traffic.mean_us =
@@ -82,7 +67,9 @@ uint64_t sim_stall_write_us(const struct sim_recorder *rec,
     return writes > 0 ? took_us / writes : 0;
 }
 
-void stall__close_gap(struct sim_interval *longest, uint64_t *last_us,
+/* Extends `*longest` to the gap from `*last_us` to `now_us` if that is longer,
+ * and moves `*last_us` on. */
+static void close_gap(struct sim_interval *longest, uint64_t *last_us,
                       uint64_t now_us)
 {
     if (now_us - *last_us > sim_length_us(*longest)) {
@@ -91,21 +78,19 @@ void stall__close_gap(struct sim_interval *longest, uint64_t *last_us,
     *last_us = now_us;
 }
 
-static void count_requests(struct stall_activity *activity,
+static void count_requests(struct sim_throughput *throughput,
                            const struct rec_record *r)
 {
     bool refused = r->put_off && r->view.role == SIM_LEADER;
-    activity->commands.asked += r->accepted && r->accepted_index > 0;
-    activity->commands.refused += refused && r->input == SIM_INPUT_PROPOSAL;
-    activity->reads.asked += r->input == SIM_INPUT_READ;
-    activity->reads.refused += refused && r->input == SIM_INPUT_READ;
-    activity->reads.served += r->n_ready;
+    throughput->commands.put_off += refused && r->input == SIM_INPUT_PROPOSAL;
+    throughput->reads.put_off += refused && r->input == SIM_INPUT_READ;
+    throughput->reads.count += r->n_ready;
 }
 
 /* Counts requests, and derives the mean commit time by Little's law. */
 static void measure_steps(const struct sim_recorder *rec,
                           struct sim_interval time,
-                          struct stall_activity *activity)
+                          struct sim_throughput *throughput)
 {
     uint64_t appended = 0;
     uint64_t committed = 0;
@@ -120,34 +105,33 @@ static void measure_steps(const struct sim_recorder *rec,
             continue;
         }
         if (r->time_us >= time.from_us) {
-            count_requests(activity, r);
+            count_requests(throughput, r);
             if (appended > committed) {
                 waited_us += (appended - committed) * (r->time_us - step_us);
             }
             step_us = r->time_us;
             if (r->view.commit_index > committed) {
-                activity->commands.served += r->view.commit_index - committed;
-                stall__close_gap(&activity->commands.gap, &commit_us,
-                                 r->time_us);
+                throughput->commands.count += r->view.commit_index - committed;
+                close_gap(&throughput->commands.gap, &commit_us, r->time_us);
             }
             if (r->n_ready > 0) {
-                stall__close_gap(&activity->reads.gap, &read_us, r->time_us);
+                close_gap(&throughput->reads.gap, &read_us, r->time_us);
             }
         }
         appended =
             r->accepted && r->accepted_index > 0 ? r->accepted_index : appended;
         committed = sim_max(committed, r->view.commit_index);
     }
-    stall__close_gap(&activity->commands.gap, &commit_us, time.until_us);
-    stall__close_gap(&activity->reads.gap, &read_us, time.until_us);
-    if (activity->commands.served > 0) {
-        activity->commit_us = waited_us / activity->commands.served;
+    close_gap(&throughput->commands.gap, &commit_us, time.until_us);
+    close_gap(&throughput->reads.gap, &read_us, time.until_us);
+    if (throughput->commands.count > 0) {
+        throughput->commit_us = waited_us / throughput->commands.count;
     }
 }
 
 static void measure_client_waits(const struct sim_recorder *rec,
                                  struct sim_interval time,
-                                 struct stall_activity *activity)
+                                 struct sim_throughput *throughput)
 {
     uint64_t *responses = sim_calloc(rec->n_operations + 1, sizeof *responses);
     size_t n = 0;
@@ -158,10 +142,10 @@ static void measure_client_waits(const struct sim_recorder *rec,
         uint64_t from_us = sim_max(operation->called_us, time.from_us);
         uint64_t until_us = ended ? operation->answered_us : time.until_us;
         if (until_us > from_us) {
-            activity->operations++;
-            activity->waited_us += until_us - from_us;
-            if (operation->client >= activity->n_clients) {
-                activity->n_clients = operation->client + 1;
+            throughput->operations++;
+            throughput->waited_us += until_us - from_us;
+            if (operation->client >= throughput->n_clients) {
+                throughput->n_clients = operation->client + 1;
             }
         }
         if (ended && operation->node != SIM_NONE && until_us >= time.from_us) {
@@ -171,16 +155,16 @@ static void measure_client_waits(const struct sim_recorder *rec,
     responses[n++] = time.until_us;
     qsort(responses, n, sizeof *responses, sim_compare_numbers);
     for (size_t i = 0; i < n; i++) {
-        stall__close_gap(&activity->unanswered, &time.from_us, responses[i]);
+        close_gap(&throughput->unanswered, &time.from_us, responses[i]);
     }
     free(responses);
 }
 
-struct stall_activity stall__activity(const struct stall *stall,
-                                      struct sim_interval time)
+struct sim_throughput sim_throughput_of(const struct sim_recorder *rec,
+                                        struct sim_interval time)
 {
-    struct stall_activity activity = {0};
-    measure_steps(stall->rec, time, &activity);
-    measure_client_waits(stall->rec, time, &activity);
-    return activity;
+    struct sim_throughput throughput = {0};
+    measure_steps(rec, time, &throughput);
+    measure_client_waits(rec, time, &throughput);
+    return throughput;
 }

@@ -1,0 +1,102 @@
+The report of a stall has observations, and fits in 50 lines.
+
+  $ example() {
+  >   rm -f my_*; raftsim init >/dev/null; sed -i.old "$1" my_raft.c && ! cmp -s my_raft.c my_raft.c.old &&
+  >     cc -g -w -shared -fPIC -I"$(raftsim --includedir)" my_*.c -o my.so
+  > }
+  $ counted() { unwrap | pick -o "$@" | sed -E 's/[0-9]{2,}|[0-9]+\.[0-9]+/N/g'; }
+  $ fits() { [ "$(wc -l <"$1")" -le 50 ]; }
+
+## Nodes that never campaign are named, and a rule that all obey is not
+
+Each request for a vote restarts the timer of its receiver. Node 3 is behind, and has a fast clock.
+
+  $ example 's/    send_to(raft, candidate, reply);/& reset_election_timer(raft);/'
+  $ scenario '"clocks": [{"nodes": 3, "rate": "100%"}], "workload": {"sessions": false}, "expect": {"progress_within": "2s"},
+  >   "raft": {"election_timeout": ["150ms", "200ms"]}, "faults": [{"at": "0s", "expire_timer": 1},
+  >   {"at": "100ms", "isolate": 3, "for": "800ms"}]' >s.json
+  $ raftsim explain s.json --node ./my.so >out; fits out
+  $ counted -e 'Nodes 1 and 2 never campaigned\.' -e 'Node 3 campaigned [0-9]+ times, and never won\.' \
+  >   -e 'Nodes 1 and 2 refused [^.]*\.' -e '[13] -> [13], [0-9]+ times: [a-z_]+' -e 'no node, link or disk had a fault' <out
+  no node, link or disk had a fault
+  Nodes 1 and 2 never campaigned.
+  Node 3 campaigned N times, and never won.
+  Nodes 1 and 2 refused N requests of node 3 while having a more up-to-date log.
+  3 -> 1, N times: vote_request
+  1 -> 3, N times: vote_response
+  $ pick '^[123] (follower|candidate)' <out | cut -d ' ' -f 1,2
+  1 follower
+  2 follower
+  3 candidate
+  $ unwrap <out | grep -c 'refuses its vote'
+  0
+  [1]
+
+The screen of `run` and the released fields of JSON have the faults and the counts.
+
+  $ raftsim run s.json --node ./my.so | counted 'had a fault|Nodes 1 and 2 never campaigned'
+  had a fault
+  Nodes 1 and 2 never campaigned
+  [1]
+  $ raftsim explain s.json --node ./my.so --json | members in_the_way clue | pick -o '^"[a-z_]+"|never campaigned'
+  "in_the_way"
+  never campaigned
+  "clue"
+  never campaigned
+
+## A follower that ignores the commit index is shown with what it was sent
+
+  $ example '/raft->commit_index = max(raft->commit_index, committed)/d'
+  $ scenario '"faults": [{"at": "0s", "expire_timer": 1}], "workload": {"sessions": false}, "expect": {"progress_within": "1s"}' >s.json
+  $ raftsim explain s.json --node ./my.so | counted 'Node . accepted a request with the commit index [^.]*\.'
+  Node 2 accepted a request with the commit index N, but its own is 0.
+
+## A large cluster fits too, and --all has the rest
+
+  $ example '/raft->commit_index = max(raft->commit_index, committed)/d'
+  $ scenario '"nodes": 45, "duration": "200ms", "faults": [{"at": "0s", "expire_timer": 1}], "workload": {"clients": 0},
+  >   "expect": {"progress_within": "400ms"}' | sed 's/"duration": "1s", //' >s.json
+  $ raftsim explain s.json --node ./my.so >out; fits out
+  $ pick -o '^--all shows|^What the nodes did|to nodes 2 to 45|^To see' <out
+  What the nodes did
+  to nodes 2 to 45
+  --all shows
+  To see
+  $ raftsim explain s.json --node ./my.so --all | pick -o '^45 follower|did not fit|^time, s'
+  45 follower
+  time, s
+
+## Nodes that differ about the members do not lack a majority (all)
+
+A leader that has removed itself does not campaign, although the others need its log.
+
+  $ cp ../tests/python/{changing,changing_raft,threaded,threaded_raft}.py .
+  $ sed -i 's/return self.me in members or self.commit < index/return self.me in members/' changing_raft.py
+  $ scenario '"nodes": 2, "workload": {"rate": "10/s"}, "expect": {"progress_within": "2s"}, "faults": [
+  >   {"at": "0s", "expire_timer": 1}, {"at": "300ms", "cut": {"from": 1, "to": 2}, "for": "600ms"},
+  >   {"at": "310ms", "remove": 1, "optional": true}, {"at": "400ms", "crash": 1, "for": "500ms"}]' >s.json
+  $ raftsim explain s.json --node changing.py >out; fits out
+  $ counted -e 'For node ., the members are [^.]*\.' -e 'Node 1 never campaigned' -e 'No other node voted for node 2' <out
+  For node 1, the members are 2; entry 3 is uncommitted.
+  For node 2, the members are 1, 2.
+  Node 1 never campaigned
+  No other node voted for node 2
+  $ raftsim run s.json --node changing.py --details | cat - out | grep -c 'no majority'
+  0
+  [1]
+
+## Messages that raftsim cannot read are shown with their contents, and idle threads are not (all)
+
+  $ cp ../tests/python/threaded.py .
+  $ sed 's/self.next\[peer\] = min.*/reply.clear()/' ../tests/python/threaded_raft.py >threaded_raft.py
+  $ scenario '"workload": {"rate": "20/s"}, "expect": {"progress_within": "3s"}, "faults": [{"at": "0s", "expire_timer": 1},
+  >   {"at": "0s", "crash": 3, "for": "900ms"}, {"at": "500ms", "restart": "leader"}]' >s.json
+  $ raftsim explain s.json --node threaded.py >out; fits out
+  $ counted -e '-> 3, [0-9]+ times: tcp, \{"call": "append"' -e '3 -> ., [0-9]+ times: tcp, \{"term": ., "ok": false' <out | tr 12 LL
+  -> 3, N times: tcp, {"call": "append"
+  3 -> L, N times: tcp, {"term": L, "ok": false
+  $ grep -c 'a thread' out
+  0
+  [1]
+  $ raftsim explain s.json --node threaded.py --all | pick -o 'The threads at the end'
+  The threads at the end
