@@ -38,6 +38,21 @@ bool events_is_fault(const struct event *event)
             (data_is(&event->type, "info") && event->function.begin != NULL));
 }
 
+/* Refuses a transaction before whatever else its event lacks, because adding
+ * that cannot help. Returns false then. Only a first event is tested without
+ * being an invocation: later, a read may return a value of that shape. */
+static bool check_for_transaction(struct operations *operations,
+                                  const struct event *event)
+{
+    bool begins =
+        operations->count == 0 || events_type(&event->type) == EVENT_INVOKE;
+    bool is_transaction =
+        begins && (operations_names_transaction(&event->function) ||
+                   operations_is_transaction(&event->value));
+    return !is_transaction ||
+           operations_refuse_transaction(operations, event->at);
+}
+
 static bool begin(struct operations *operations, const struct event *event,
                   uint64_t client)
 {
@@ -127,6 +142,9 @@ bool events_add(struct operations *operations, const struct event *event)
         notes_skip(&operations->notes, SKIP_FAULT, event->at);
         return true;
     }
+    if (!check_for_transaction(operations, event)) {
+        return false;
+    }
     enum event_type type = events_type(&event->type);
     if (type == EVENT_OTHER) {
         return operations_refuse(operations, event->at,
@@ -153,7 +171,8 @@ bool event_take(struct operations *operations, const struct fields *fields)
         .value = fields->of[FIELD_VALUE],
         .at = fields->map.begin,
     };
-    if (!fields_need(operations, fields, FIELD_TYPE, "an event") ||
+    if (!check_for_transaction(operations, &event) ||
+        !fields_need(operations, fields, FIELD_TYPE, "an event") ||
         !fields_need(operations, fields, FIELD_PROCESS, "an event")) {
         return false;
     }

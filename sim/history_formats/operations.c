@@ -122,10 +122,38 @@ bool operations_parse_kind(const struct data_value *word,
     return false;
 }
 
+bool operations_names_transaction(const struct data_value *word)
+{
+    return data_is(word, "txn") || data_is(word, "transaction");
+}
+
+bool operations_is_transaction(const struct data_value *value)
+{
+    struct data_reader inside = data_inside(value);
+    struct data_value first;
+    struct data_value step[3];
+    return value->kind == DATA_LIST && data_next(&inside, &first) &&
+           data_items(&first, step, 3) &&
+           (data_is(&step[0], "r") || data_is(&step[0], "w") ||
+            data_is(&step[0], "append"));
+}
+
+bool operations_refuse_transaction(struct operations *operations,
+                                   const char *at)
+{
+    return operations_refuse(
+        operations, at,
+        "this is a transaction, and transactions are not supported: only "
+        "registers are checked; use a checker such as Elle");
+}
+
 bool operations_need_kind(struct operations *operations,
                           const struct data_value *word,
                           struct sim_history_request *request)
 {
+    if (operations_names_transaction(word)) {
+        return operations_refuse_transaction(operations, word->begin);
+    }
     operations->has_gets = operations->has_gets || data_is(word, "get");
     return operations_parse_kind(word, request) ||
            operations_refuse(

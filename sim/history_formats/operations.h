@@ -93,6 +93,16 @@ uint32_t *operations_scratch(struct operations *operations, uint64_t id);
 bool operations_parse_kind(const struct data_value *word,
                            struct sim_history_request *request);
 
+/* Returns whether the value is the kind "txn" or "transaction". */
+bool operations_names_transaction(const struct data_value *word);
+
+/* Returns whether the value begins as [[:r 1 nil] [:w 2 5]] does in Elle. */
+bool operations_is_transaction(const struct data_value *value);
+
+/* Refuses the file because of the transaction at `at`, and returns false. */
+bool operations_refuse_transaction(struct operations *operations,
+                                   const char *at);
+
 /* Like operations_parse_kind(), but an unknown word refuses the file. */
 bool operations_need_kind(struct operations *operations,
                           const struct data_value *word,

@@ -114,18 +114,6 @@ static bool take_key(struct operations *operations, struct operation *operation,
                              line_of(operations, operation));
 }
 
-/* Returns whether the value begins as [[:r 1 nil] [:w 2 5]] does. */
-static bool is_transaction(const struct data_value *value)
-{
-    struct data_reader inside = data_inside(value);
-    struct data_value first;
-    struct data_value step[3];
-    return value->kind == DATA_LIST && data_next(&inside, &first) &&
-           data_items(&first, step, 3) &&
-           (data_is(&step[0], "r") || data_is(&step[0], "w") ||
-            data_is(&step[0], "append"));
-}
-
 /* Sets the values of a write or compare-and-set. False if `value` lacks
  * them. */
 static bool read_change(struct operations *operations,
@@ -177,10 +165,9 @@ static bool read_values(struct operations *operations,
                     (reads && operation->outcome == SIM_HISTORY_RETURNED);
     const char *at = operations->text +
                      (is_shown ? operation->ended_at : operation->began_at);
-    if (is_transaction(&values->invoked)) {
-        return operations_refuse(
-            operations, operations->text + operation->began_at,
-            "this is a transaction; only registers are checked");
+    if (operations_is_transaction(&values->invoked)) { /* Behind its key. */
+        return operations_refuse_transaction(
+            operations, operations->text + operation->began_at);
     }
     if (reads) {
         operation->result.value = operations_id(operations, &values->ok);

@@ -49,6 +49,8 @@ static char *replace(const char *text, const char *from, const char *to)
     "{'record': 'call', 'operation': 1, 'kind': 'write', 'key': 'k', " value   \
     ": 'v'}\n"
 
+#define NO_TRANSACTIONS "transactions are not supported"
+
 /* Invalid files, each with the line and the message of its error. */
 static const struct refusal {
     const char *text;
@@ -70,12 +72,28 @@ static const struct refusal {
     {OP("read", "[1 nil]", "[2 nil]"), 2, "another key"},
     {OP("read", "nil", "{:a 1 :b}"), 2, "a value is missing here"},
     /* Models other than a register. */
-    {EVENT("invoke", ":f :txn"), 1, "'txn' is not a known"},
+    {EVENT("invoke", ":f :incr"), 1, "'incr' is not a known"},
     {OP("add", "1", "1"), 1, "only registers are checked"},
     {OP("enqueue", "1", "1"), 1, "only registers are checked"},
-    {OP("write", "[[:w 1 2]]", "[[:w 1 2]]"), 1, "a transaction"},
     {OP("append", "1", "1") OP("read", "nil", "#{1}"), 4, "reads a set"},
     {LOG "reader :invoke :dequeue nil\n", 3, "only registers"},
+    /* Transactions, whatever else their events have or lack. */
+    {EVENT("invoke", ":f :txn"), 1, NO_TRANSACTIONS},
+    {EVENT("invoke", ":value [[:append :x 1] [:r :y nil]]"), 1,
+     NO_TRANSACTIONS},
+    {EVENT("invoke", ":f :mop :value [[:r 1 nil]]"), 1, NO_TRANSACTIONS},
+    {EVENT("ok", ":value [[:r 1 [3]]]"), 1, NO_TRANSACTIONS},
+    {"{:type :ok, :f :txn, :value []}", 1, NO_TRANSACTIONS},
+    {"{'process': 0, 'type': 'invoke', 'value': [['w', 'x', 1]]}", 1,
+     NO_TRANSACTIONS},
+    {OP("write", "[[:w 1 2]]", "[[:w 1 2]]"), 1, NO_TRANSACTIONS},
+    {OP("write", "[[:w 1 2] [:w 2 3]]", "[[:w 1 2] [:w 2 3]]"), 1,
+     NO_TRANSACTIONS},
+    {OP("write", "[7 [[:w 1 2]]]", "[7 [[:w 1 2]]]"), 1, NO_TRANSACTIONS},
+    {OP("write", "1", "1") EVENT("invoke", ":value [[:r 1 nil]]"), 3,
+     NO_TRANSACTIONS},
+    {LOG "jepsen.util - 0 :invoke :txn [[:r 1 nil]]\n", 3, NO_TRANSACTIONS},
+    {LINE("txn", "'start': 1, 'end': 2"), 1, NO_TRANSACTIONS},
     /* JSON Lines. */
     {WRITE("") LINE("write", "'value': 5, 'start': 'now'"), 2,
      "'now' is not a number"},
