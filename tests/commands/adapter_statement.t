@@ -198,6 +198,121 @@ No rule covers the next two failures, but the violated check names an act of one
   $ pick -o 'send_to|become_follower' <known.json | sort -u
   send_to
 
+## If a callback calls the library again, the innermost statement is marked, and the identity is the outer one (all)
+
+`again STATEMENT` makes the callback that saves a vote call a new function of the library.
+
+  $ again() {
+  >   echo "void raft_saved(struct raft *raft, uint32_t vote)"$'\n{\n'"    $1"$'\n}' >>my_raft.c
+  >   plant my_node.c 's/= sim_adapter_save_vote/= save/; /^static void \*create/i void raft_saved(struct raft *, uint32_t);\
+  > static void save(void *node, uint64_t term, uint32_t vote)\
+  > {\
+  >     raft_saved(((struct sim_adapter *)node)->raft, vote);\
+  >     sim_adapter_save_vote(node, term, vote);\
+  > }'
+  > }
+  $ known() {
+  >   raftsim sweep test/churn --portable --seeds 1..1 --node ./my.so --baseline $1 --update-baseline &>/dev/null
+  >   pick -o '"(function|callers)": *"[^"]*"' <$1
+  > }
+  $ rm -f my_*; raftsim init >/dev/null; again 'raft->term -= raft->term > 2 && vote == 0 ? 2 : 0;'
+  $ for level in 0 2; do build -g -O$level my_*.c && guilty; done
+  sets its term to N:
+  my_raft.c, in raft_saved
+  line: raft->term -= raft->term > 2 && vote == 0 ? 2 : 0;
+  called from my_node.c, in save
+  my_raft.c, in save_vote
+  line: raft->config.save_vote(raft->config.user, raft->term, raft->voted_for);
+  called from my_raft.c, in become_follower
+  called from my_raft.c, in raft_receive
+  sets its term to N:
+  my_raft.c, in raft_saved
+  line: raft->term -= raft->term > 2 && vote == 0 ? 2 : 0;
+  called from my_node.c, in save
+  my_raft.c, in save_vote
+  line: raft->config.save_vote(raft->config.user, raft->term, raft->voted_for);
+  called from my_raft.c, in become_follower
+  called from my_raft.c, in raft_receive
+  $ build -g my_*.c && verdict | statement
+  sets its term to N:
+  my_raft.c, in raft_saved
+  line: raft->term -= raft->term > 2 && vote == 0 ? 2 : 0;
+  called from my_node.c, in save
+  my_raft.c, in save_vote
+  line: raft->config.save_vote(raft->config.user, raft->term, raft->voted_for);
+  called from my_raft.c, in become_follower
+  called from my_raft.c, in raft_receive
+  [1]
+  $ known a.json
+  "function": "save_vote"
+  "callers": "become_follower < raft_receive"
+
+The inner call may call back too, and so be called once more.
+
+  $ rm my_*; raftsim init >/dev/null
+  $ again 'if (vote == 0 && raft->leader == 0) { raft->leader = 9; save_vote(raft); raft->leader = 0; }
+  >     else if (raft->leader == 9 && raft->term > 2) raft->term -= 2;'
+  $ build -g my_*.c && guilty | sed -n 1,4p
+  sets its term to N:
+  my_raft.c, in raft_saved
+  line: else if (raft->leader == 9 && raft->term > 2) raft->term -= 2;
+  called from my_node.c, in save
+
+The inner call may also send the message, as in a library that replies once it hears that its vote is saved.
+
+  $ example 's/^    send_to(raft, candidate, reply);/    if (!reply.ok) send_to(raft, candidate, reply);/'
+  $ again 'if (vote != 0 && vote != raft->config.me) send_to(raft, vote, (struct raft_message){.type = VOTE, .ok = true});'
+  $ build -g my_*.c && guilty test/churn --rules
+  sends that message:
+  my_raft.c, in send_to
+  line: raft->config.send(raft->config.user, to, &message);
+  called from my_raft.c, in raft_saved
+  called from my_node.c, in save
+  my_raft.c, in save_vote
+  line: raft->config.save_vote(raft->config.user, raft->term, raft->voted_for);
+  called from my_raft.c, in on_request_vote
+  called from my_raft.c, in raft_receive
+  $ known b.json
+  "function": "save_vote"
+  "callers": "on_request_vote < raft_receive"
+
+## A callback that only uses the library, or a helper of its own, keeps its line (all)
+
+Here the library encodes the wrong reply for the adapter, through a further callback.
+
+  $ example '/^static void on_request_vote/,/^}/{/save_vote/d}'
+  $ cat >>my_raft.c <<'END'
+  > void raft_encode(const struct raft_message *m, void (*put)(void *, const void *, size_t), void *user)
+  > {
+  >     put(user, m, m->size);
+  > }
+  > END
+  $ plant my_node.c 's/sim_adapter_put_bytes(node, m, m->size)/raft_encode(m, sim_adapter_put_bytes, node)/
+  >   /^static void transmit/i void raft_encode(const struct raft_message *, void (*)(void *, const void *, size_t), void *);'
+  $ build -g my_*.c && guilty test/churn --rules
+  sends that message:
+  my_raft.c, in send_to
+  line: raft->config.send(raft->config.user, to, &message);
+  called from my_raft.c, in on_request_vote
+  called from my_raft.c, in raft_receive
+
+Here a file that looks like the library's changes the state for the adapter.
+
+  $ rm my_*; raftsim init >/dev/null; echo '#include "my_raft.h"' >my_store.c
+  $ cat >>my_store.c <<'END'
+  > void store(struct raft *raft)
+  > {
+  >     raft->term -= raft->term > 2 && raft->voted_for == 0 ? 2 : 0;
+  > }
+  > END
+  $ plant my_node.c 's/^    sim_adapter_send(node, to, &summary);/&\n    void store(struct raft *);\n    store(((struct sim_adapter *)node)->raft);/'
+  $ build -g my_*.c && guilty
+  sets its term to N:
+  my_raft.c, in send_to
+  line: raft->config.send(raft->config.user, to, &message);
+  called from my_raft.c, in on_request_vote
+  called from my_raft.c, in raft_receive
+
 ## Correct code gets no line for what a start or another node has left out (all)
 
   $ example '/.voted_for = voted_for,/d'

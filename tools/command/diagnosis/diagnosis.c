@@ -111,7 +111,7 @@ static void trace_mistake(struct diagnosis *diagnosis,
         char *text =
             sim_format("%s, %s", found.statement.location.text, mistake->fault);
         found.statement.location.text = diagnosis__copy(&found.memory, text);
-        found.statement.harm = statement->location;
+        found.statement.harm = *diagnosis_lasting_location(diagnosis);
         found.statement.harm.text = mistake->harm;
         *statement = found.statement;
         move_memory(&diagnosis->memory, &found.memory);
@@ -165,9 +165,12 @@ diagnosis_guilty_location(const struct diagnosis *diagnosis)
 const struct diagnosis_location *
 diagnosis_lasting_location(const struct diagnosis *diagnosis)
 {
-    return diagnosis->led_there && diagnosis->statement.harm.n_frames > 0
+    const struct diagnosis_location *guilty =
+        diagnosis_guilty_location(diagnosis);
+    return guilty != NULL && diagnosis->led_there &&
+                   diagnosis->statement.harm.n_frames > 0
                ? &diagnosis->statement.harm
-               : diagnosis_guilty_location(diagnosis);
+               : guilty;
 }
 
 bool diagnosis_is_same_line(const struct diagnosis_location *a,

@@ -39,7 +39,8 @@ struct diagnosis_statement {
     bool was_lost;   /* Its change was right, but a restart lost it. */
     bool is_symptom; /* Read it with diagnosis_is_symptom(). */
     /* If it is an earlier mistake: the statement that was traced from the
-     * guilty step. */
+     * guilty step. If a callback has called the library again: the outermost
+     * statement that calls back. */
     struct diagnosis_location harm;
     /* The `return` of the last boolean call in this statement's function. */
     struct diagnosis_location decision;

@@ -109,6 +109,21 @@ static const struct statement *bisect(struct origin_search *search,
                : NULL;
 }
 
+/* Finds the statement in the first call of the library after which the rerun
+ * sees the effect. */
+static const struct statement *find_first(struct origin_search *search,
+                                          struct rerun rerun)
+{
+    for (struct entry entry = {0}; next_entry(search, &entry);) {
+        if (try_at(search, rerun, entry.end->start) == RERUN_PRESENT) {
+            return try_at(search, rerun, entry.first->start) == RERUN_ABSENT
+                       ? bisect(search, rerun, entry)
+                       : NULL;
+        }
+    }
+    return NULL;
+}
+
 /* --- the kinds of library ------------------------------------------------- */
 
 /* Finds where the effect gets into the library's state: into a variable that
@@ -119,14 +134,7 @@ static const struct statement *find_in_state(struct origin_search *search,
 {
     const struct rerun rerun = {kind, *effect,
                                 .finishes_writes = kind != RERUN_INSPECT};
-    for (struct entry entry = {0}; next_entry(search, &entry);) {
-        if (try_at(search, rerun, entry.end->start) == RERUN_PRESENT) {
-            return try_at(search, rerun, entry.first->start) == RERUN_ABSENT
-                       ? bisect(search, rerun, entry)
-                       : NULL;
-        }
-    }
-    return NULL;
+    return find_first(search, rerun);
 }
 
 /* Sets the rerun up to return from the entry. Returns the result of doing so at
@@ -284,6 +292,48 @@ static const struct statement *find_reaction(struct origin_search *search,
                                (struct rerun){RERUN_RETURN, .effect = *effect});
 }
 
+/* --- a callback that calls the library again ------------------------------ */
+
+/* Returns whether the call of the library that has `outer` runs code of a file
+ * that is in the stack. Other files may only be helpers of the adapter, such as
+ * its store or its codec. */
+static bool shares_file(const struct statements *all,
+                        const struct statement *outer,
+                        const struct library_stack *stack)
+{
+    for (size_t i = 0; i < all->count; i++) {
+        const struct statement *at = &all->items[i];
+        if (at->stack.count == 0 || at->entry.start != outer->entry.start) {
+            continue;
+        }
+        for (size_t k = 0; k < stack->count; k++) {
+            if (strcmp(stack->frames[k]->file, at->stack.frames[0]->file) ==
+                0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* Searches the statements within the callbacks of `outer`. A message or a write
+ * counts only where the library hands it to the adapter, because a callback may
+ * also use the library just to encode or to queue it. */
+static const struct statement *find_nested(struct origin_search *nested,
+                                           const struct statement *outer,
+                                           struct rerun returning)
+{
+    const struct statement *found =
+        find_in_state(nested, &returning.effect, RERUN_INSPECT);
+    returning.resume =
+        outer->entry.end > 0 ? outer->entry.end : outer->callback.end;
+    if (found != NULL || returning.resume == 0) {
+        return found;
+    }
+    found = find_first(nested, returning);
+    return found != NULL && found->calls_back ? found : NULL;
+}
+
 /* --- steps ---------------------------------------------------------------- */
 
 static void record(struct origin_search *search, struct checkpoint *checkpoint)
@@ -409,8 +459,54 @@ static struct origin origin_at(const struct origin_search *search,
                            statement->calls_back,
                            known != statement,
                            decision_of(search, known),
-                           ran->items[known->start].address,
-                           checkpoint_count_passes(ran, known->start)};
+                           .address = ran->items[known->start].address,
+                           .passes =
+                               checkpoint_count_passes(ran, known->start)};
+}
+
+/* Frees the statements unless they are those of the outermost calls. */
+static void free_if_nested(struct origin_search *search)
+{
+    if (search->statements.nesting > 0) {
+        origin_search_free(search);
+    }
+}
+
+/* Returns the origin at the innermost statement within `at` that has the
+ * effect, or else at `at`. `is_delayed` is as for find_cause(). */
+static struct origin innermost_origin(const struct origin_search *search,
+                                      const struct statement *at,
+                                      const struct effect *effect,
+                                      bool is_delayed)
+{
+    const struct rerun returning = {RERUN_RETURN, *effect,
+                                    .finishes_writes = is_delayed};
+    const struct origin outermost = origin_at(search, at);
+    if (outermost.stack.count == 0 || is_go(search)) {
+        return outermost;
+    }
+
+    struct origin origin = outermost;
+    struct origin_search level = *search;
+    while (at != NULL && at->reenters) {
+        struct origin_search nested = level;
+        nested.statements = statements_within(
+            &search->recorded->memory->instructions, &level.statements, at);
+        const struct statement *found = find_nested(&nested, at, returning);
+        bool is_library =
+            found != NULL && shares_file(&level.statements, at, &found->stack);
+        at = is_library ? found : NULL;
+        free_if_nested(&level);
+        level = nested;
+
+        const struct origin inner = origin_at(&level, at);
+        if (inner.stack.count > 0) {
+            origin = inner;
+            origin.outer = outermost.stack;
+        }
+    }
+    free_if_nested(&level);
+    return origin;
 }
 
 struct origin origin_of(struct origin_search *search,
@@ -419,7 +515,8 @@ struct origin origin_of(struct origin_search *search,
     struct checkpoint *at = &search->checkpoints[search->count - 1];
     record(search, at);
     if (!is_pending(at, effect)) {
-        return origin_at(search, find_cause(search, effect, false));
+        return innermost_origin(search, find_cause(search, effect, false),
+                                effect, false);
     }
 
     const struct statement *found = find_reaction(search, effect);
@@ -429,10 +526,11 @@ struct origin origin_of(struct origin_search *search,
     while (found == NULL && at > search->checkpoints) {
         if (!is_pending(--at, &delayed)) {
             record(search, at);
-            return origin_at(search, find_cause(search, &delayed, true));
+            return innermost_origin(search, find_cause(search, &delayed, true),
+                                    &delayed, true);
         }
     }
-    return origin_at(search, found);
+    return innermost_origin(search, found, effect, false);
 }
 
 struct origin origin_of_line(struct origin_search *search, const char *function,

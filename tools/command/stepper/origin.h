@@ -20,6 +20,9 @@ struct origin {
     /* Where the function has returned that the statement's function, or else
      * its caller, last called in a condition. It may be empty. */
     struct library_stack decision;
+    /* If the statement ran because a callback called the library again: the
+     * outermost statement whose callback did so. Otherwise it is empty. */
+    struct library_stack outer;
     uintptr_t address; /* Of the statement's first instruction. */
     size_t passes;     /* How often the step has run that instruction before. */
 };

@@ -19,6 +19,10 @@ struct context {
     struct library_stack stack;
     size_t entry, callback; /* Where these calls start; 0 without one. */
     bool is_merged;
+    unsigned nesting; /* How often callbacks have called the library again. */
+    const struct source_frame *caller; /* The callback's innermost frame. */
+    bool
+        reenters; /* A callback calls the library, beyond the walk's nesting. */
 };
 
 /* A function that has not returned yet. */
@@ -81,12 +85,32 @@ static void push_frame(struct library_stack *stack,
     stack->frames[0] = frame;
 }
 
+/* Adds a frame to a callback. Returns whether it begins a call of the library
+ * that the walk follows. Without a division, such a call cannot be told from
+ * one of the adapter's own helpers. */
+static bool reenter(const struct walk *walk, struct context *context,
+                    const struct source_frame *frame, enum owner owner)
+{
+    if (owner != walk->library || walk->statements.is_undivided) {
+        context->caller = frame;
+        return false;
+    }
+    if (context->nesting == walk->statements.nesting) {
+        context->reenters = true;
+        return false;
+    }
+    *context = (struct context){LAYER_ADAPTER, .stack = {{context->caller}, 1},
+                                .nesting = context->nesting + 1};
+    return true;
+}
+
 /* Adds an inner frame. `start` is that of its call, or 0 if it is inlined. */
 static void enter(struct walk *walk, struct context *context,
                   const struct source_frame *frame, size_t start)
 {
     enum owner owner = owner_of(&walk->files, frame);
-    if (owner == OWNER_NONE || context->layer == LAYER_CALLBACK) {
+    if (owner == OWNER_NONE || (context->layer == LAYER_CALLBACK &&
+                                !reenter(walk, context, frame, owner))) {
         return;
     }
 
@@ -104,6 +128,7 @@ static void enter(struct walk *walk, struct context *context,
     } else if (context->layer == LAYER_LIBRARY) {
         context->layer = LAYER_CALLBACK;
         context->callback = start;
+        context->caller = frame;
     } else if (owner != OWNER_RAFTSIM) {
         context->layer = LAYER_ADAPTER;
     }
@@ -272,6 +297,7 @@ static void add_instruction(struct statements *list, size_t position,
     if (context->layer == LAYER_CALLBACK) {
         list->items[list->count - 1].calls_back = true;
         list->items[list->count - 1].callback.start = context->callback;
+        list->items[list->count - 1].reenters |= context->reenters;
     }
 }
 
@@ -286,12 +312,18 @@ static bool shows_raft_outside(const struct walk *walk, size_t position,
            (before->layer == LAYER_ADAPTER || walk->statements.is_undivided);
 }
 
-struct statements statements_of(const struct instructions *instructions)
+/* Returns the statements of one nesting. Instructions that are outside the
+ * span, or less deeply nested, count as being between two calls of the library.
+ */
+static struct statements collect(const struct instructions *instructions,
+                                 unsigned nesting, struct call_span span)
 {
+    static const struct context outside = {.layer = LAYER_ADAPTER};
     size_t count = instructions->count;
     struct walk walk = {instructions,
                         sim_calloc(count + 1, sizeof *walk.frames),
-                        .ends = sim_calloc(count + 1, sizeof *walk.ends)};
+                        .ends = sim_calloc(count + 1, sizeof *walk.ends),
+                        .statements.nesting = nesting};
     divide(&walk);
 
     struct context context = {.layer = LAYER_RAFTSIM};
@@ -307,7 +339,9 @@ struct statements statements_of(const struct instructions *instructions)
         }
         notice_merge(&walk, i);
         context = context_at(&walk, i);
-        add_instruction(&walk.statements, i, &context);
+        bool is_inside =
+            context.nesting == nesting && i >= span.start && i < span.end;
+        add_instruction(&walk.statements, i, is_inside ? &context : &outside);
     }
 
     for (size_t i = 0; i < walk.statements.count; i++) {
@@ -320,4 +354,19 @@ struct statements statements_of(const struct instructions *instructions)
     free(walk.ends);
     free(walk.frames);
     return walk.statements;
+}
+
+struct statements statements_of(const struct instructions *instructions)
+{
+    return collect(instructions, 0, (struct call_span){0, instructions->count});
+}
+
+struct statements statements_within(const struct instructions *instructions,
+                                    const struct statements *all,
+                                    const struct statement *outer)
+{
+    bool is_last = outer + 1 == all->items + all->count;
+    size_t end = is_last ? instructions->count : outer[1].start;
+    return collect(instructions, all->nesting + 1,
+                   (struct call_span){outer->start, end});
 }

@@ -31,6 +31,7 @@ struct statement {
     struct call_span entry;     /* The adapter's call of the library. */
     bool calls_back;            /* It calls the adapter. */
     struct call_span callback;  /* Its last such call that was not inlined. */
+    bool reenters;              /* The adapter then calls the library again. */
     /* The compiler has merged equal code of several lines into it, or into its
      * call, so its stack may be that of another one. */
     bool is_merged;
@@ -42,9 +43,17 @@ struct statements {
     /* The files did not tell library and adapter apart. The adapter is then the
      * outermost function, and whatever is called through a pointer. */
     bool is_undivided;
+    unsigned nesting; /* How many callbacks are under way around them. */
 };
 
 /* The caller frees the `items`. */
 struct statements statements_of(const struct instructions *instructions);
+
+/* Returns the statements that run while the adapter calls the library from the
+ * callbacks of `outer`, which is one of `all`. Their stacks end in the
+ * adapter's function that makes this call. The caller frees the `items`. */
+struct statements statements_within(const struct instructions *instructions,
+                                    const struct statements *all,
+                                    const struct statement *outer);
 
 #endif

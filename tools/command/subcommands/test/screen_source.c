@@ -39,9 +39,10 @@ static const struct cut cuts_with_callers[] = {
 static bool needs_callers(const struct diagnosis *diagnosis)
 {
     const struct diagnosis_statement *statement = &diagnosis->statement;
-    const char *ending = statement->location.n_frames > 2
-                             ? strrchr(statement->location.frames->file, '.')
-                             : NULL;
+    bool is_deep =
+        statement->location.n_frames > 2 || statement->harm.n_frames > 2;
+    const char *ending =
+        is_deep ? strrchr(statement->location.frames->file, '.') : NULL;
     return ending != NULL && strcmp(ending, ".py") != 0 &&
            strcmp(ending, ".go") != 0 &&
            statement->kind != SIM_STATE_CHANGE_RAISE;
