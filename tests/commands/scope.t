@@ -94,6 +94,33 @@ that are off, and the features that the node lacks.
   | `voters_lead` | Availability. A server that is not a voter campaigns only as long as it does not know that the change which says so is committed (dissertation, 4.2.2). Off with late_messages. |
   | `late_messages` | Off, because one step of the node may hold several events. |
 
+## A node with tick() is told what that costs, and what to do instead (all)
+
+  $ raftsim init >/dev/null; build() { cc -shared -fPIC -I"$(raftsim --includedir)" my_*.c -o my.so; }
+  $ check() { raftsim test --node ./my.so -j 1 "$@" 2>/dev/null | unwrap; }
+  $ build; check --runs 1 -v | grep -c 'tick()'
+  0
+  [1]
+  $ sed -i 's/= sim_adapter_set_timer/= set_timer/; s/\.timeout = /.tick = /
+  >   s/^    raft_timeout(.*/    if (node->now_us >= due_us[node->options.id]) &/
+  >   /^static void transmit/i static uint64_t due_us[SIM_MAX_NODES + 1];\
+  > static void set_timer(void *user, uint64_t delay_us)\
+  > {\
+  >     struct sim_adapter *node = user;\
+  >     due_us[node->options.id] = node->now_us + delay_us;\
+  > }' my_node.c
+  $ build; check --runs 1 -v | pick -o "timer_runs_on.*'raftsim help adapters'"
+  timer_runs_on. The node is driven by ticks, so a wrong election timer shows only if it does harm, such as a stall, and no line is named for it. To check these timers, give an adapter timeout() in place of tick(); see "Time" in 'raftsim help adapters'
+  [1]
+  $ raftsim run writes.json --rules --node ./my.so --details | unwrap | pick -o 'timeout\(\) in place of tick\(\)'
+  timeout() in place of tick()
+
+The advice is left out if these rules would be off anyway.
+
+  $ raftsim run writes.json --rules --node $python --details | grep -c 'tick()'
+  0
+  [1]
+
 ## The messages of the run count for more than the declaration (all)
 
   $ declaring '"opaque_messages": true'

@@ -29,6 +29,7 @@ Without -v, the verdict of `raftsim test` fits a terminal of 80 by 24.
                  Snapshots, membership changes and * more features (not declared) (glob)
                  * properties and * rules of the paper (needs state that is not (glob)
                  shown)
+                 2 rules about election timers (the node is driven by ticks)
   To test more   Give --runs * to try every kind of fault after every other (glob)
                  Declare the features that your Raft has ('raftsim help nodes')
                  Add -v to see each topic, property and feature, with reasons

@@ -158,6 +158,14 @@ uint32_t scope_count_rules_off(const struct scope *scope, bool safety_only)
     return count;
 }
 
+uint32_t scope_count_rules_off_by_ticks(const struct scope *scope)
+{
+    const struct scope without = {.rules_off = scope->rules_off &
+                                               ~(uint32_t)SIM_OFF_TICKS};
+    return scope_count_rules_off(scope, false) -
+           scope_count_rules_off(&without, false);
+}
+
 /* --- text ----------------------------------------------------------------- */
 
 const char *scope_untested_part(const struct scope *scope, size_t number)
@@ -277,6 +285,14 @@ void scope_add_rules_off(struct sim_text *text, const struct scope *scope)
     const struct sim_off_reason *reason;
     for (size_t i = 0; (reason = sim_off_reason(i)) != NULL; i++) {
         add_rules_off_by(text, scope, reason);
+    }
+    if (scope_count_rules_off_by_ticks(scope) > 0) {
+        sim_text_put(
+            text,
+            " The node is driven by ticks, so a wrong election timer shows "
+            "only if it does harm, such as a stall, and no line is named for "
+            "it. To check these timers, give an adapter timeout() in place of "
+            "tick(); see \"Time\" in 'raftsim help adapters'.");
     }
 }
 

@@ -71,6 +71,9 @@ const char *scope_untested_part(const struct scope *scope, size_t number);
 /* Counts the rules that are off, or those of them that are about safety. */
 uint32_t scope_count_rules_off(const struct scope *scope, bool safety_only);
 
+/* Returns how many rules are off only because the node is driven by ticks. */
+uint32_t scope_count_rules_off_by_ticks(const struct scope *scope);
+
 /* Appends "Not tested: its reads ...", if any part is untested. */
 void scope_add_untested(struct sim_text *text, const struct scope *scope);
 /* Appends "13 of 59 rules are off for this node ...", if any are. */

@@ -280,9 +280,14 @@ static void print_node_gaps(const char **label,
     } else {
         add_gap(&gaps, n_unchecked, "property", "properties");
     }
-    add_gap(&gaps, (int)scope_count_rules_off(scope, false),
+    uint32_t n_by_ticks = scope_count_rules_off_by_ticks(scope);
+    add_gap(&gaps, (int)(scope_count_rules_off(scope, false) - n_by_ticks),
             "rule of the paper", "rules of the paper");
     print_gaps(label, &gaps, " (needs state that is not shown)", out);
+
+    add_gap(&gaps, (int)n_by_ticks, "rule about election timers",
+            "rules about election timers");
+    print_gaps(label, &gaps, " (the node is driven by ticks)", out);
 }
 
 /* Prints what these runs have not come to. */
