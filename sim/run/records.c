@@ -121,17 +121,9 @@ static uint64_t first_step_of(const struct sim_recorder *rec, uint32_t record)
     return r->step;
 }
 
-uint64_t
-sim_simulation_first_rule_violation(const struct sim_simulation *simulation,
-                                    const char *rule)
+/* Returns the first record that fails the rule's check, or REC_NONE. */
+static uint32_t first_breach(const struct sim_recorder *rec, const char *rule)
 {
-    const struct sim_recorder *rec = simulation->cluster->recorder;
-    uint64_t ignored = strcmp(rule, SIM_RULE_OF_REJECTIONS) == 0
-                           ? sim_stall_first_ignored_rejection(rec)
-                           : 0;
-    if (ignored > 0) {
-        return ignored;
-    }
     uint32_t first = REC_NONE;
     for (uint32_t at = 0; at < rec->n_records && first == REC_NONE; at++) {
         const struct sim_rule *broken = sim_rules_check_record(rec, at, NULL);
@@ -144,5 +136,26 @@ sim_simulation_first_rule_violation(const struct sim_simulation *simulation,
             first = rec->messages[i].made;
         }
     }
+    return first;
+}
+
+uint64_t
+sim_simulation_first_rule_violation(const struct sim_simulation *simulation,
+                                    const char *rule)
+{
+    const struct sim_recorder *rec = simulation->cluster->recorder;
+    uint64_t ignored = strcmp(rule, SIM_RULE_OF_REJECTIONS) == 0
+                           ? sim_stall_first_ignored_rejection(rec)
+                           : 0;
+    if (ignored > 0) {
+        return ignored;
+    }
+    uint32_t first = first_breach(rec, rule);
     return first != REC_NONE ? first_step_of(rec, first) : 0;
+}
+
+bool sim_simulation_breaks_rule(const struct sim_simulation *simulation,
+                                const char *rule)
+{
+    return first_breach(simulation->cluster->recorder, rule) != REC_NONE;
 }

@@ -47,4 +47,10 @@ uint64_t
 sim_simulation_first_rule_violation(const struct sim_simulation *simulation,
                                     const char *rule);
 
+/* Returns whether the rule's own check fails in a recorded run. If it does not,
+ * a step from the function above is only suspect: a leader has repeated
+ * rejected requests, as a correct one may do for a short time. */
+bool sim_simulation_breaks_rule(const struct sim_simulation *simulation,
+                                const char *rule);
+
 #endif

@@ -127,3 +127,19 @@ what it misses there.
   $ says read-before-applied 'until the state machine has applied everything'
   $ says configuration-bound 'appends entry 17 of term 2 (voters 1, 3, 4; '
   $ says boot-bound '; its snapshot and its log both cover entry '
+
+## A stall is fixed by its rate, although the correct library repeats rejected requests too
+
+The mutant waits for a large message without end, and the library for a short time.
+
+  $ raftsim-large-never-overdue run swarm-load --seed 1 --failures f | pick -o '^FAILED: progress'
+  FAILED: progress
+  [1]
+  $ pick -o '"rule": "sends_what_is_missing"' <f/*.json
+  "rule": "sends_what_is_missing"
+  $ raftsim replay f --search 20 | pick -o '^UNDECIDED[^(]*[a-z]'
+  UNDECIDED: the rule is still broken
+  $ sed -i '1a "rate": {"runs": 16, "failed": 5, "steps": "0", "timeouts_us": 0, "nemeses": "4"},' f/*.json
+  $ raftsim replay f --json | members state evidence breaks_rule_in_step broke_rule
+  "state":"fixed"
+  "evidence":"rate"

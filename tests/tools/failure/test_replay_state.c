@@ -89,6 +89,21 @@ Test(replay_state, a_rate_that_is_gone_decides_only_what_is_otherwise_open)
     cr_expect_eq(replay_decide(&facts), REPLAY_STATE_OUTDATED);
 }
 
+Test(replay_state, a_suspect_run_leaves_only_the_rate_as_evidence)
+{
+    struct replay_facts facts = {.end = REPLAY_PASSED,
+                                 .has_recording = true,
+                                 .guilty_step = 5,
+                                 .diverged_at = 9,
+                                 .was_searched = true,
+                                 .is_suspect = true};
+    cr_expect_eq(replay_decide(&facts), REPLAY_STATE_BREAKS_RULE);
+    facts.is_rate_gone = true;
+    cr_expect_eq(replay_decide(&facts), REPLAY_STATE_FIXED);
+    facts.found_other = true;
+    cr_expect_eq(replay_decide(&facts), REPLAY_STATE_BREAKS_RULE);
+}
+
 /* Returns the chance that a defect which fails with the chance `p` gets a rate
  * in at most `max_runs`, and then passes the search for that rate. */
 static double chance_of_escape(double p, uint64_t max_runs)

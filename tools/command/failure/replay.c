@@ -86,6 +86,46 @@ static bool keeps_timeouts(const struct rate *rate,
            rate->timeouts_us <= now_us + now_us / 4;
 }
 
+/* Returns whether the step can only come after a node has written or sent. */
+static bool follows_output(const struct sim_recorded_step *step)
+{
+    return step->input == SIM_INPUT_WRITTEN || step->input == SIM_INPUT_MESSAGE;
+}
+
+/* Returns whether the run has left its recording before the first campaign had
+ * any effect. Until then only election timeouts decide what happens, so these
+ * may have changed, although the node does not declare them. */
+static bool diverges_at_start(const struct sim_recording *recording)
+{
+    const struct sim_parting *parting = &recording->parting;
+    if (!parting->parted || !parting->has_recorded ||
+        (parting->has_here && follows_output(&parting->here) &&
+         follows_output(&parting->recorded))) {
+        return false;
+    }
+    for (uint64_t step = 1; step < parting->step; step++) {
+        if (follows_output(&recording->steps[step - 1])) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Sets the replay's rate, unless it no longer applies. */
+static void take_rate(const struct artifact *artifact,
+                      const struct sim_node_type *type, struct replay *replay)
+{
+    /* Other timeouts hide many a stall, and no rule would then show its defect.
+     * The threads of a program start in another order after any edit. */
+    replay->has_other_start = replay_needs_rate(artifact, replay) &&
+                              !program_is_type(type) && replay->has_recording &&
+                              diverges_at_start(artifact->recording);
+    if (replay->root_cause.step == artifact->root_cause.step &&
+        keeps_timeouts(&artifact->rate, type) && !replay->has_other_start) {
+        replay->rate = artifact->rate;
+    }
+}
+
 /* Returns whether the run could not have had the failure, whatever it did. */
 static bool is_check_off(const struct failure *failure,
                          const struct sim_node_type *type,
@@ -173,11 +213,9 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
                                &outcome->result)) {
         replay->root_cause = (struct root_cause){0};
     }
-    if (replay->root_cause.step == artifact->root_cause.step &&
-        keeps_timeouts(&artifact->rate, simulation->node_type)) {
-        replay->rate = artifact->rate;
-    }
+    take_rate(artifact, simulation->node_type, replay);
     replay->violation_step = outcome->violation_step;
+    replay->is_only_suspect = outcome->is_only_suspect;
     failure_of(&replay->failure, &outcome->result, replay->differs);
     replay->is_check_off = is_check_off(
         &artifact->failure, simulation->node_type, &outcome->result);
@@ -239,6 +277,13 @@ uint64_t replay_diverged_at(const struct replay *replay)
                                                           : 0;
 }
 
+/* Returns whether the rule's own check has failed in any run. */
+static bool breaks_rule(const struct replay *replay)
+{
+    return (replay->violation_step > 0 && !replay->is_only_suspect) ||
+           replay->search.n_rule_broken > replay->search.n_only_suspect;
+}
+
 static enum replay_state state_of(const struct replay *replay, bool uses_rate)
 {
     uint64_t needed = uses_rate ? rate_runs_needed(&replay->rate) : 0;
@@ -249,7 +294,8 @@ static enum replay_state state_of(const struct replay *replay, bool uses_rate)
         .diverged_at = replay_diverged_at(replay),
         .found_again = search->found,
         .guilty_step = replay->root_cause.step,
-        .breaks_rule = replay->violation_step > 0 || search->n_rule_broken > 0,
+        .breaks_rule = breaks_rule(replay),
+        .is_suspect = replay->is_only_suspect || search->n_only_suspect > 0,
         .is_check_off = replay->is_check_off,
         .was_searched = search->runs > 0,
         .found_other = search->n_other_failures > 0,
@@ -260,6 +306,12 @@ static enum replay_state state_of(const struct replay *replay, bool uses_rate)
 enum replay_state replay_state(const struct replay *replay)
 {
     return state_of(replay, true);
+}
+
+bool replay_needs_rate(const struct artifact *artifact,
+                       const struct replay *replay)
+{
+    return failure_is_stall(&artifact->failure) && replay->root_cause.step == 0;
 }
 
 bool replay_rests_on_rate(const struct replay *replay)
@@ -292,21 +344,25 @@ struct attempt {
     enum replay_end *shared_end; /* Where a child process leaves its result. */
 };
 
-/* A run that breaks the rule counts as the same, so that the parent makes it.
- * One that passes without a fault that the failure needs shows nothing. */
-static enum replay_end make_attempt(struct attempt *attempt)
+/* A run that passes without a fault that the failure needs shows nothing. */
+static enum replay_end end_of_attempt(const struct attempt *attempt)
 {
-    replay_run(&attempt->artifact, &attempt->options, &attempt->outcome,
-               &attempt->replay);
     const struct replay *replay = &attempt->replay;
     struct sim_struck struck = attempt->outcome.result.struck;
     uint64_t missed = (replay->rate.steps & ~struck.steps) |
                       (replay->rate.nemeses & ~struck.nemeses);
-    if (replay->violation_step > 0) {
-        return REPLAY_SAME;
-    }
     return replay->end == REPLAY_PASSED && missed != 0 ? REPLAY_INTERRUPTED
                                                        : replay->end;
+}
+
+/* A run that breaks the rule counts as the same, so that the parent makes it.
+ */
+static enum replay_end make_attempt(struct attempt *attempt)
+{
+    replay_run(&attempt->artifact, &attempt->options, &attempt->outcome,
+               &attempt->replay);
+    return attempt->replay.violation_step > 0 ? REPLAY_SAME
+                                              : end_of_attempt(attempt);
 }
 
 static enum exit_code attempt_in_child(struct isolated_work *self)
@@ -417,6 +473,10 @@ static void try_seed(const struct artifact *artifact,
         (!isolation_is_needed_for(artifact, options) ||
          survives_and_fails(&attempt, directory, search))) {
         enum replay_end end = make_attempt(&attempt);
+        if (attempt.replay.is_only_suspect) {
+            end = end_of_attempt(&attempt);
+            search->n_only_suspect++;
+        }
         search->n_passed += end == REPLAY_PASSED ? 1 : 0;
         search->n_other_failures += attempt.replay.end == REPLAY_OTHER ? 1 : 0;
         search->n_rule_broken += attempt.replay.violation_step > 0 ? 1 : 0;
@@ -527,10 +587,9 @@ static uint64_t usual_runs(const struct replay *replay)
     const struct replay_search *search = &replay->search;
     uint64_t needed = rate_runs_needed(&replay->rate);
     uint64_t lost = search->runs - search->n_passed;
-    bool uses_rate =
-        replay->end == REPLAY_PASSED && replay->violation_step == 0 &&
-        search->n_rule_broken + search->n_other_failures == 0 && needed > 0 &&
-        (lost <= needed || needed + lost < USUAL_SEARCH_RUNS);
+    bool uses_rate = replay->end == REPLAY_PASSED && !breaks_rule(replay) &&
+                     search->n_other_failures == 0 && needed > 0 &&
+                     (lost <= needed || needed + lost < USUAL_SEARCH_RUNS);
     return uses_rate ? needed + lost : USUAL_SEARCH_RUNS;
 }
 

@@ -13,6 +13,7 @@ struct replay_search {
     uint64_t n_other_failures; /* Runs that failed in another way. */
     uint64_t n_elsewhere;      /* Of those: the same check, at another place. */
     uint64_t n_rule_broken;    /* Runs that broke `root_cause.rule`. */
+    uint64_t n_only_suspect;   /* Of those: the rule's own check has held. */
     uint64_t n_passed;      /* Runs that had the failure's faults and passed. */
     bool found;             /* A run had the same failure. */
     uint64_t seed;          /* Seed of the last run. */
@@ -28,8 +29,11 @@ struct replay {
     /* The saved first step to break a rule; zero if that rule is unchecked. */
     struct root_cause root_cause;
     uint64_t violation_step; /* First step to break that rule now, or 0. */
+    bool is_only_suspect;    /* The rule's own check has held all the same. */
     struct rate rate;        /* The saved rate; zero if it no longer applies. */
-    bool same_hash;          /* The replay is identical to the saved run. */
+    /* It is zero because a stall's first election begins at another time. */
+    bool has_other_start;
+    bool same_hash; /* The replay is identical to the saved run. */
     /* The simulated OS has another version, and the run passed or differs. */
     bool raftsim_changed;
     bool is_check_off; /* The check that failed is off for this node. */
@@ -73,6 +77,11 @@ void replay_search(const struct artifact *artifact,
 uint64_t replay_diverged_at(const struct replay *replay);
 
 enum replay_state replay_state(const struct replay *replay);
+
+/* Returns whether the failure is a stall without a guilty step. If its run
+ * diverges, only its rate can show a fix. */
+bool replay_needs_rate(const struct artifact *artifact,
+                       const struct replay *replay);
 
 /* Returns whether it counts as fixed only because enough other seeds passed. */
 bool replay_rests_on_rate(const struct replay *replay);

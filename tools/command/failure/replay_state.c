@@ -17,7 +17,8 @@ enum replay_state replay_decide(const struct replay_facts *facts)
     case REPLAY_PASSED:
         break;
     }
-    if (facts->breaks_rule) {
+    bool rate_shows_fix = facts->is_rate_gone && !facts->found_other;
+    if (facts->breaks_rule || (facts->is_suspect && !rate_shows_fix)) {
         return REPLAY_STATE_BREAKS_RULE;
     }
     if (facts->is_check_off) {
@@ -30,7 +31,7 @@ enum replay_state replay_decide(const struct replay_facts *facts)
         return facts->found_other ? REPLAY_STATE_OTHER_SEEDS_FAIL
                                   : REPLAY_STATE_FIXED;
     }
-    if (facts->is_rate_gone && !facts->found_other) {
+    if (rate_shows_fix) {
         return REPLAY_STATE_FIXED;
     }
     return facts->diverged_at != 0 ? REPLAY_STATE_DIVERGED

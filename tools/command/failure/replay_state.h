@@ -23,11 +23,14 @@ struct replay_facts {
     uint64_t diverged_at;
     uint64_t guilty_step; /* First saved step to break a Raft rule, or 0. */
     bool breaks_rule;     /* The replay or the search broke that rule. */
-    bool is_check_off;    /* The check that failed is off for this node. */
-    bool was_searched;    /* Other seeds of the scenario were run. */
-    bool found_again;     /* One of them had the same failure. */
-    bool found_other;     /* One of them had another failure. */
-    bool is_rate_gone;    /* So many passed that the old rate is ruled out. */
+    /* A run has only come near to that, as a correct node may. This rules out
+     * all evidence but the rate. */
+    bool is_suspect;
+    bool is_check_off; /* The check that failed is off for this node. */
+    bool was_searched; /* Other seeds of the scenario were run. */
+    bool found_again;  /* One of them had the same failure. */
+    bool found_other;  /* One of them had another failure. */
+    bool is_rate_gone; /* So many passed that the old rate is ruled out. */
 };
 
 /* A failure is fixed if its check is on, no run fails or breaks the rule of

@@ -48,8 +48,9 @@ static void print_divergence(const struct replay *replay, FILE *out)
 }
 
 static void add_search(struct sim_text *text, const struct artifact *artifact,
-                       const struct replay_search *search)
+                       const struct replay *replay)
 {
+    const struct replay_search *search = &replay->search;
     if (search->found) {
         sim_text_add(text,
                      " A search of its scenario found the same failure with "
@@ -65,7 +66,9 @@ static void add_search(struct sim_text *text, const struct artifact *artifact,
         sim_text_add(text, " %" PRIu64 " of them failed differently.",
                      search->n_other_failures);
     }
-    if (!search->found && search->n_rule_broken > 0) {
+    /* After a fix, these runs were only suspect. */
+    if (!search->found && search->n_rule_broken > 0 &&
+        replay_state(replay) != REPLAY_STATE_FIXED) {
         sim_text_add(text, " %" PRIu64 " of them broke the rule %s.",
                      search->n_rule_broken, artifact->root_cause.rule);
     }
@@ -126,6 +129,12 @@ static bool add_rate(struct sim_text *text, const struct artifact *artifact,
     const struct rate *rate = &artifact->rate;
     uint64_t needed = rate_runs_needed(&replay->rate);
     if (rate->runs == 0) {
+        if (replay_needs_rate(artifact, replay)) {
+            sim_text_put(text,
+                         " Only the rate of this stall could show a fix, but "
+                         "the file has none. 'raftsim test' measures one when "
+                         "it saves a stall.");
+        }
         return false;
     }
     sim_text_add(
@@ -137,6 +146,10 @@ static bool add_rate(struct sim_text *text, const struct artifact *artifact,
                      replay->search.n_passed);
     } else if (replay->rate.runs > 0) {
         sim_text_put(text, "which is too few to rule out chance.");
+    } else if (replay->has_other_start) {
+        sim_text_put(text, "but the first election now begins differently. "
+                           "Other timeouts can hide a stall, so that is "
+                           "ignored.");
     } else {
         sim_text_put(text,
                      "but with other timeouts or rules, so that is ignored.");
@@ -174,7 +187,7 @@ static void print_evidence(const struct artifact *artifact,
         sim_text_put(&text, " The error still happens, but is only a remark.");
     }
     add_root_cause(&text, replay);
-    add_search(&text, artifact, search);
+    add_search(&text, artifact, replay);
     if (fails_elsewhere(replay)) {
         sim_text_put(
             &text,
@@ -199,7 +212,8 @@ static void print_evidence(const struct artifact *artifact,
             !replay->raftsim_changed && add_rate(&text, artifact, replay);
         /* A longer search could not call it fixed either. */
         bool is_final =
-            !can_use_rate && misses_guilty_step(replay) && search->runs > 0;
+            !can_use_rate && search->runs > 0 &&
+            (misses_guilty_step(replay) || replay_needs_rate(artifact, replay));
         sim_text_add(&text,
                      " So it cannot be told whether the defect is still there. "
                      "%s the file if 'raftsim test' passes.",

@@ -256,13 +256,16 @@ static void put_rule_violations(struct sim_json_writer *json,
 
 /* Writes the result of searching other seeds for a saved failure. */
 static void put_search(struct sim_json_writer *json,
-                       const struct replay_search *search)
+                       const struct replay *replay)
 {
+    const struct replay_search *search = &replay->search;
     sim_json_open_object(json, "search");
     sim_json_put_number(json, "runs", search->runs);
     sim_json_put_bool(json, "found", search->found);
     json_put_if_nonzero(json, "failed_otherwise", search->n_other_failures);
-    json_put_if_nonzero(json, "broke_rule", search->n_rule_broken);
+    if (replay_state(replay) != REPLAY_STATE_FIXED) {
+        json_put_if_nonzero(json, "broke_rule", search->n_rule_broken);
+    }
     if (search->found) {
         sim_json_put_seed(json, "seed", search->seed);
     }
@@ -289,10 +292,13 @@ static void put_replay_result(struct sim_json_writer *json,
     json_put_if_true(json, "binary_changed", replay->binary_changed);
     json_put_if_true(json, "check_off", replay->is_check_off);
     json_put_if_nonzero(json, "guilty_step", replay->root_cause.step);
-    json_put_if_nonzero(json, "breaks_rule_in_step", replay->violation_step);
+    if (replay_state(replay) != REPLAY_STATE_FIXED) {
+        json_put_if_nonzero(json, "breaks_rule_in_step",
+                            replay->violation_step);
+    }
     guilty_place_put(json, "other_place", &replay->other_place);
     if (replay->search.runs > 0) {
-        put_search(json, &replay->search);
+        put_search(json, replay);
     }
     if (divergence->parted) {
         sim_json_put_number(json, "parted_at_step", divergence->step);

@@ -304,6 +304,7 @@ static void live_run_end(struct live_run *live, const struct sim_result *result,
                            outcome->result.verdict == SIM_VERDICT_RUNNING;
     outcome->trace_error = live->sink.error;
     outcome->violation_step = 0;
+    outcome->is_only_suspect = false;
     for (size_t i = 0; i <= SIM_OBSTACLE_TO_PROGRESS; i++) {
         outcome->obstacles[i][0] = '\0';
     }
@@ -373,6 +374,9 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
     if (options->rule != NULL) {
         outcome->violation_step =
             sim_simulation_first_rule_violation(simulation, options->rule);
+        outcome->is_only_suspect =
+            outcome->violation_step > 0 &&
+            !sim_simulation_breaks_rule(simulation, options->rule);
     }
     describe_end(simulation, options, outcome);
     return simulation;

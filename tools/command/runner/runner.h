@@ -64,6 +64,7 @@ struct runner_outcome {
      * why progress stalled. A text is empty if not requested or not known. */
     char obstacles[SIM_MAX_UNMET + 1][SIM_OBSTACLE_SIZE];
     uint64_t violation_step; /* First step that broke `rule`, or 0. */
+    bool is_only_suspect;    /* The rule's own check has held all the same. */
     struct sim_blame blame;  /* The step that caused the failure. */
 };
 

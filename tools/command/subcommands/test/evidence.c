@@ -69,6 +69,11 @@
  */
 #define QUICK_RATE_DIVISOR 20u
 
+/* Most stalls have no guilty step, so only a rate can confirm their fix. It
+ * gets so many seeds, whatever --runs, --no-shrink and the usual time allow. */
+#define STALL_RATE_RUNS_OF_PROGRAM 12u
+#define STALL_RATE_RUNS_OF_LIBRARY 60u
+
 /* For the rate of a step that hangs, a run is given this long. One that is only
  * slow has another site, so it lowers the rate. */
 #define RATE_OF_HANG_US UINT64_C(500000)
@@ -80,6 +85,8 @@ struct evidence_runs {
     const char *activity;     /* Text for the progress bar. */
     uint64_t end_us;          /* Deadline by the wall clock. */
     struct artifact artifact; /* Saved failure whose rate is measured. */
+    uint64_t
+        least_runs; /* Before the rate has these, `end_us` does not count. */
 };
 
 static void show_runs(struct plan *self, struct driver *driver)
@@ -90,7 +97,8 @@ static void show_runs(struct plan *self, struct driver *driver)
         progress_bar_draw(&test->bar, wall_clock_us() - test->bar.started_us,
                           test->time_us, runs->activity);
     }
-    if (driver->end == DRIVER_DONE && wall_clock_us() >= runs->end_us) {
+    if (driver->end == DRIVER_DONE && wall_clock_us() >= runs->end_us &&
+        runs->artifact.rate.runs >= runs->least_runs) {
         driver_give_up(driver, NULL, NULL);
     }
 }
@@ -150,15 +158,30 @@ static void take_rate(struct plan *self, const struct plan_batch *batch,
     }
 }
 
-/* Adds its rate to a saved failure, by the seeds that `replay` will search. */
-static void measure_rate(struct test *test, const char *saved, uint64_t runs,
-                         uint64_t time_us)
+/* Returns how many seeds the rate of this failure gets in any case. */
+static uint64_t least_rate_runs(const struct test *test,
+                                const struct finding *finding)
 {
-    struct evidence_runs plan = {test->workers, test, "trying other seeds",
-                                 .end_us = wall_clock_us() + time_us};
+    if (!failure_is_stall(&finding->id)) {
+        return 0;
+    }
+    return program_is_type(test->type) ? STALL_RATE_RUNS_OF_PROGRAM
+                                       : STALL_RATE_RUNS_OF_LIBRARY;
+}
+
+/* Adds its rate to a saved failure, by the seeds that `replay` will search. */
+static void measure_rate(struct test *test, const struct finding *finding,
+                         uint64_t runs, uint64_t time_us)
+{
+    const char *saved = finding->example.run.saved_path;
+    struct evidence_runs plan = {
+        test->workers, test, "trying other seeds",
+        .end_us = wall_clock_us() + time_us,
+        .least_runs = test->has_budget ? 0 : least_rate_runs(test, finding)};
     struct artifact *artifact = &plan.artifact;
     struct test_source source = {.topic = test_topic_of(TOPIC_FOLLOW_UP)};
-    if (time_us >= MIN_SHRINK_US && artifact_read(saved, artifact) &&
+    bool has_time = time_us >= MIN_SHRINK_US || plan.least_runs > 0;
+    if (has_time && artifact_read(saved, artifact) &&
         artifact->seed < UINT64_MAX - runs) {
         source.file =
             scratch_write(&test->scratch, "rate", artifact->expanded.bytes);
@@ -190,10 +213,21 @@ static bool is_saved_cause(const struct test *test,
            test_is_cause(&test->verdict, finding);
 }
 
+/* Returns whether a replay could compare other seeds with this failure. It
+ * could not if the test scaled its times to the node's own timeout, because a
+ * replay does not find out whether that has changed. */
+static bool can_have_rate(const struct test *test,
+                          const struct finding *finding)
+{
+    return finding->example.run.saved_path != NULL && !finding->is_allowed &&
+           test->verdict.election_timeout_us == 0 &&
+           !failure_is_hung_program(&finding->id) &&
+           !failure_is_slow_run(&finding->id) &&
+           finding->id.type != FAILURE_NOT_REPEATABLE;
+}
+
 /* Measures the rates, in half of the time left. With --no-shrink, they take
- * only a small share of the search's runs and time. None is measured if the
- * test scaled its times to the node's own timeout, because a replay would not.
- */
+ * only a small share of the search's runs and time, except for stalls. */
 static void measure_rates(struct test *test)
 {
     const struct test_verdict *verdict = &test->verdict;
@@ -208,17 +242,13 @@ static void measure_rates(struct test *test)
     }
     bool is_capped = test->no_shrink || test->budget.runs > 0;
     runs = is_capped && runs < RATE_MAX_RUNS ? runs : RATE_MAX_RUNS;
-    for (size_t i = 0; i < verdict->findings.count && runs >= RATE_MIN_FAILED;
-         i++) {
+    for (size_t i = 0; i < verdict->findings.count; i++) {
         const struct finding *finding = &verdict->findings.items[i];
-        if (finding->example.run.saved_path != NULL && !finding->is_allowed &&
-            !runner_is_interrupted() &&
-            (!is_capped || is_saved_cause(test, finding)) &&
-            verdict->election_timeout_us == 0 &&
-            !failure_is_hung_program(&finding->id) &&
-            !failure_is_slow_run(&finding->id) &&
-            finding->id.type != FAILURE_NOT_REPEATABLE) {
-            measure_rate(test, finding->example.run.saved_path, runs,
+        uint64_t share = !is_capped || is_saved_cause(test, finding) ? runs : 0;
+        uint64_t own_runs = sim_max(share, least_rate_runs(test, finding));
+        if (own_runs >= RATE_MIN_FAILED && can_have_rate(test, finding) &&
+            !runner_is_interrupted()) {
+            measure_rate(test, finding, own_runs,
                          test->has_budget ? all_us / verdict->findings.count
                                           : usual_us);
         }
