@@ -353,6 +353,40 @@ static void say_way(struct sim_text *text, const struct why_stall *stall,
     }
 }
 
+/* Says so if a follower has the entries of a request from the first half of the
+ * reign, but has never taken its commit index. */
+static void say_ignored_commit(struct sim_text *text,
+                               const struct why_stall *stall, uint32_t follower)
+{
+    const struct sim_recorder *rec = stall->rec;
+    const struct rec_record *end = why__last_of(stall, follower);
+    SIM_REC_FOR_EACH_BACK (at, rec, stall->activity->nodes[follower].last) {
+        const struct rec_record *r = sim_rec_get(rec, at);
+        const struct rec_message *got = sim_rec_input(rec, at);
+        if (at < stall->reign->first || r->kind != REC_STEP) {
+            return;
+        }
+        if (got == NULL || got->from != stall->leader ||
+            got->message.kind != SIM_MESSAGE_APPEND_REQUEST ||
+            r->time_us > sim_middle_us(stall->reign_time)) {
+            continue;
+        }
+
+        const struct sim_message *request = &got->message;
+        uint64_t covered = request->place.index + request->n_entries;
+        if (sim_rec_has_entry(rec, r->tip, request->place) &&
+            r->view.last.index >= covered &&
+            end->view.commit_index < sim_min(covered, request->commit_index)) {
+            why__say(text,
+                     "node %" PRIu32
+                     " got a matching request with the commit index %" PRIu64
+                     ", but its own is %" PRIu64,
+                     follower, request->commit_index, end->view.commit_index);
+        }
+        return;
+    }
+}
+
 static void say_dialogue(struct sim_text *text, const struct why_stall *stall,
                          const struct dialogue *dialogue)
 {
@@ -390,29 +424,8 @@ static void say_dialogue(struct sim_text *text, const struct why_stall *stall,
                  describe_requests(back).text, leader.text);
     }
     say_delivery(text, back, followers.text, leader.text);
-}
-
-/* Says so if a node has not acted on a request that it has accepted. */
-static void say_ignored(struct sim_text *text, const struct why_stall *stall,
-                        const struct rec_message *request)
-{
-    const struct rec_record *r = why__last_of(stall, request->to);
-    const struct sim_message *message = &request->message;
-    uint64_t end = message->place.index + message->n_entries;
-    if (r != NULL && r->view.last.index < end) {
-        why__say(text,
-                 "node %" PRIu32
-                 " accepted a request that reaches entry %" PRIu64
-                 ", but its log %s",
-                 request->to, end, sim_phrase_end(r->view.last).text);
-    } else if (r != NULL &&
-               r->view.commit_index < sim_min(end, message->commit_index)) {
-        why__say(text,
-                 "node %" PRIu32
-                 " accepted a request with the commit index %" PRIu64
-                 ", but its own is %" PRIu64,
-                 request->to, message->commit_index, r->view.commit_index);
-    }
+    say_ignored_commit(text, stall,
+                       sim_set_next(&dialogue->followers, SIM_NONE));
 }
 
 /* Says what the request that repeats has failed to do. */
@@ -452,9 +465,6 @@ static void say_repetition(struct sim_text *text, const struct why_stall *stall)
                  sim_rec_has_entry(stall->rec, receiver->tip, place)
                      ? "has"
                      : "does not have");
-    } else if (last->message.kind == SIM_MESSAGE_APPEND_REQUEST &&
-               exchange->accepted == exchange->count) {
-        say_ignored(text, stall, last);
     }
 }
 

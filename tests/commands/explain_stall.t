@@ -48,8 +48,8 @@ The screen of `run` and the released fields of JSON have the faults and the coun
 
   $ example '/raft->commit_index = max(raft->commit_index, committed)/d'
   $ scenario '"faults": [{"at": "0s", "expire_timer": 1}], "workload": {"sessions": false}, "expect": {"progress_within": "1s"}' >s.json
-  $ raftsim explain s.json --node ./my.so | counted 'Node . accepted a request with the commit index [^.]*\.'
-  Node 2 accepted a request with the commit index N, but its own is 0.
+  $ raftsim explain s.json --node ./my.so | counted 'Node . got a matching request with the commit index [^.]*\.'
+  Node 2 got a matching request with the commit index N, but its own is 0.
 
 ## A large cluster fits too, and --all has the rest
 
@@ -57,9 +57,9 @@ The screen of `run` and the released fields of JSON have the faults and the coun
   $ scenario '"nodes": 45, "duration": "200ms", "faults": [{"at": "0s", "expire_timer": 1}], "workload": {"clients": 0},
   >   "expect": {"progress_within": "400ms"}' | sed 's/"duration": "1s", //' >s.json
   $ raftsim explain s.json --node ./my.so >out; fits out
-  $ pick -o '^--all shows|^What the nodes did|to nodes 2 to 45|^To see' <out
+  $ pick -o '^--all shows|^What the nodes did|^Nodes 2 to 45|^To see' <out
   What the nodes did
-  to nodes 2 to 45
+  Nodes 2 to 45
   --all shows
   To see
   $ raftsim explain s.json --node ./my.so --all | pick -o '^45 follower|did not fit|^time, s'
@@ -77,7 +77,7 @@ A leader that has removed itself does not campaign, although the others need its
   >   {"at": "310ms", "remove": 1, "optional": true}, {"at": "400ms", "crash": 1, "for": "500ms"}]' >s.json
   $ raftsim explain s.json --node changing.py >out; fits out
   $ counted -e 'For node ., the members are [^.]*\.' -e 'Node 1 never campaigned' -e 'No other node voted for node 2' <out
-  For node 1, the members are 2; entry 3 is uncommitted.
+  For node 1, the members are 2; entry 4 is uncommitted.
   For node 2, the members are 1, 2.
   Node 1 never campaigned
   No other node voted for node 2

@@ -74,6 +74,9 @@
 #define STALL_RATE_RUNS_OF_PROGRAM 12u
 #define STALL_RATE_RUNS_OF_LIBRARY 60u
 
+/* A run that stalls is slow, and this many already show a high rate. */
+#define ENOUGH_STALLS 8u
+
 /* For the rate of a step that hangs, a run is given this long. One that is only
  * slow has another site, so it lowers the rate. */
 #define RATE_OF_HANG_US UINT64_C(500000)
@@ -97,8 +100,11 @@ static void show_runs(struct plan *self, struct driver *driver)
         progress_bar_draw(&test->bar, wall_clock_us() - test->bar.started_us,
                           test->time_us, runs->activity);
     }
+    const struct rate *rate = &runs->artifact.rate;
+    bool has_enough =
+        rate->runs >= runs->least_runs || rate->failed >= ENOUGH_STALLS;
     if (driver->end == DRIVER_DONE && wall_clock_us() >= runs->end_us &&
-        runs->artifact.rate.runs >= runs->least_runs) {
+        has_enough) {
         driver_give_up(driver, NULL, NULL);
     }
 }
@@ -158,11 +164,18 @@ static void take_rate(struct plan *self, const struct plan_batch *batch,
     }
 }
 
+static bool is_saved_cause(const struct test *test,
+                           const struct finding *finding)
+{
+    return finding->example.run.saved_path != NULL && !finding->is_allowed &&
+           test_is_cause(&test->verdict, finding);
+}
+
 /* Returns how many seeds the rate of this failure gets in any case. */
 static uint64_t least_rate_runs(const struct test *test,
                                 const struct finding *finding)
 {
-    if (!failure_is_stall(&finding->id)) {
+    if (!failure_is_stall(&finding->id) || !is_saved_cause(test, finding)) {
         return 0;
     }
     return program_is_type(test->type) ? STALL_RATE_RUNS_OF_PROGRAM
@@ -204,13 +217,6 @@ static void measure_rate(struct test *test, const struct finding *finding,
         free((char *)item.path);
     }
     artifact_clear(artifact);
-}
-
-static bool is_saved_cause(const struct test *test,
-                           const struct finding *finding)
-{
-    return finding->example.run.saved_path != NULL && !finding->is_allowed &&
-           test_is_cause(&test->verdict, finding);
 }
 
 /* Returns whether a replay could compare other seeds with this failure. It

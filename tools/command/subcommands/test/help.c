@@ -73,8 +73,8 @@ static const struct help_line description[] = {
      "of what is left. With --runs, only the failure shown for each cause gets "
      "one, from no more runs than the test made. With --no-shrink, all rates "
      "together take at most a twentieth of those runs. "
-     "A stall gets at least 60 seeds, or 12 with a program, unless --time "
-     "runs out. "
+     "Unless --time runs out, a stall gets at least 60 seeds, or 12 with a "
+     "program, or as many as it needs to fail eight times. "
      "A node with an undeclared timeout of its own gets none."},
     {NULL, NULL},
 };
