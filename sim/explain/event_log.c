@@ -1,15 +1,11 @@
 #include "sim/explain/event_log.h"
 
 #include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "sim/configuration.h"
-#include "sim/explain/votes.h"
 #include "sim/model/log_tree.h"
-#include "sim/stall/rounds.h"
 
 struct why_event_line *why__add_line(struct why_event_log *log, uint32_t record,
                                      enum why_weight weight)
@@ -67,34 +63,6 @@ static uint64_t find_beginning(const struct sim_timeline *timeline,
         from_us = sim_timeline_get(timeline, i - 1)->from_us;
     }
     return from_us;
-}
-
-/* Adds a line about the world after the steps of that time, and returns its
- * text. */
-static struct sim_text add_line_at(struct why_event_log *log, uint64_t time_us)
-{
-    uint32_t last = sim_rec_count_before(log->rec, time_us + 1) - 1;
-    struct why_event_line *line = why__add_line(log, last, WHY_ESSENTIAL);
-    line->line.time_us = time_us;
-    line->line.node = SIM_NONE;
-    line->line.role = line->line.input = NULL;
-    return text_of(line);
-}
-
-/* Adds the clocks that are wrong without a fault, and so have no event. */
-static void add_clocks(struct why_event_log *log)
-{
-    uint64_t from_us = log->time.from_us;
-    const struct sim_epoch *epoch =
-        sim_timeline_at(&log->rec->timeline, from_us);
-    for (uint32_t node = 1; node <= epoch->n; node++) {
-        if (sim_epoch_has_wrong_clock(epoch, node) &&
-            (epoch->of[node].states & SIM_STATE_CLOCK_FAULTY) == 0) {
-            struct sim_text text = add_line_at(log, from_us);
-            sim_text_add(&text, "at this time, the clock of %u ", node);
-            sim_rec_add_clock(&text, log->rec, node, from_us);
-        }
-    }
 }
 
 /* Adds the events of the log's time, and the faults that last into it. */
@@ -261,91 +229,6 @@ static void add_changes(struct why_event_log *log, enum why_weight weight)
     }
 }
 
-/* --- elections ------------------------------------------------------------ */
-
-/* Rounds that one node lost for the same reasons share a line. Beyond this many
- * lines, all rounds that it lost share one. */
-#define MAX_KINDS 6u
-
-struct kind_of_round {
-    bool mixed; /* Some were lost for other reasons than the first. */
-    struct sim_round first;
-    size_t line;
-    uint32_t more;
-    uint64_t last_us;
-};
-
-static bool has_same_outcomes(const struct sim_round *a,
-                              const struct sim_round *b)
-{
-    return a->node == b->node && a->pre == b->pre &&
-           memcmp(a->withheld, b->withheld, sizeof a->withheld) == 0;
-}
-
-static bool has_same_candidate(const struct sim_round *a,
-                               const struct sim_round *b)
-{
-    return a->node == b->node && a->pre == b->pre;
-}
-
-/* Returns the position of the round's line, or `n` if it needs its own. */
-static size_t find_kind(const struct kind_of_round *kinds, size_t n,
-                        const struct sim_round *round)
-{
-    for (size_t i = 0; i < n; i++) {
-        if (has_same_outcomes(&kinds[i].first, round)) {
-            return i;
-        }
-    }
-    for (size_t i = 0; n >= MAX_KINDS && i < n; i++) {
-        if (has_same_candidate(&kinds[i].first, round)) {
-            return i;
-        }
-    }
-    return n;
-}
-
-static void add_elections(struct why_event_log *log)
-{
-    const struct sim_recorder *rec = log->rec;
-    struct kind_of_round *kinds = NULL;
-    size_t n = 0;
-    size_t capacity = 0;
-    struct sim_round round = {0};
-    struct sim_interval time = {log->began_us, log->time.until_us};
-    while (sim_round_next(rec, time, &round)) {
-        size_t i = find_kind(kinds, n, &round);
-        if (round.won) {
-            continue; /* The new leader or the next campaign gets a line. */
-        }
-        if (i < n) {
-            kinds[i].mixed =
-                kinds[i].mixed || !has_same_outcomes(&kinds[i].first, &round);
-            kinds[i].more++;
-            kinds[i].last_us = sim_rec_get(rec, round.record)->time_us;
-            continue;
-        }
-        SIM_PUSH(kinds, n, capacity,
-                 (struct kind_of_round){.first = round, .line = log->n});
-        struct sim_text text = text_of(why__add_line(
-            log, round.record, n <= MAX_KINDS ? WHY_ESSENTIAL : WHY_USEFUL));
-        why__add_round(&text, rec, &round);
-        why__add_wait(&text, rec, round.record);
-    }
-    for (size_t i = 0; i < n; i++) {
-        struct why_event_line *line = &log->lines[kinds[i].line];
-        struct sim_text text = text_of(line);
-        text.size = strlen(line->line.text);
-        if (kinds[i].more > 0) {
-            sim_text_add(&text, "; %s %s until %s",
-                         kinds[i].mixed ? "it loses" : "the same",
-                         sim_count(kinds[i].more, "more time").text,
-                         sim_seconds(kinds[i].last_us).text);
-        }
-    }
-    free(kinds);
-}
-
 /* --- the whole ------------------------------------------------------------ */
 
 void why__fill_event_log(struct why_event_log *log,
@@ -358,13 +241,10 @@ void why__fill_event_log(struct why_event_log *log,
     }
     log->n = 0;
     log->began_us = log->time.from_us;
-    if (log->brief) {
-        add_clocks(log);
-    } else {
+    if (!log->brief) {
         log->began_us = find_beginning(&log->rec->timeline, log->began_us);
     }
     add_faults(log, log->time.until_us);
     add_leaders(log);
     add_changes(log, of_changes);
-    add_elections(log);
 }

@@ -1,6 +1,5 @@
 /* Builds the lines that explain a symptom (what a recorded run failed to do, or
- * did too often): the faults, leaders, changes of members and lost elections of
- * its time. */
+ * did too often): the faults, leaders and changes of members of its time. */
 #ifndef SIM_WHY_EVENT_LOG_H
 #define SIM_WHY_EVENT_LOG_H
 

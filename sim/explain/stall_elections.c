@@ -4,7 +4,35 @@
 
 #include "sim/configuration.h"
 #include "sim/explain/stall_internal.h"
-#include "sim/explain/votes.h"
+#include "sim/stall/rounds.h"
+
+/* The words around "5 requests of node 1", after the names of the voters. A
+ * voter that is down or paused has no row, because the faults are named
+ * already. */
+static const struct {
+    const char *verb, *circumstance;
+} vote_texts[SIM_VOTE_OUTCOME_COUNT] = {
+    [SIM_VOTE_GRANTED] = {"granted", ""},
+    [SIM_VOTE_CUT] = {"did not get", " over a cut link"},
+    [SIM_VOTE_LOST] = {"did not get", ", which the network lost"},
+    [SIM_VOTE_RESPONSE_CUT] = {"granted",
+                               ", but a cut link stopped the answers"},
+    [SIM_VOTE_RESPONSE_LOST] = {"granted",
+                                ", but the network lost the answers"},
+    [SIM_VOTE_DISK] = {"did not answer",
+                       " in time, because messages waited for a disk"},
+    [SIM_VOTE_LATE] = {"did not answer", " before the campaign had ended"},
+    [SIM_VOTE_OVER] = {"granted", ", but after the campaign had ended"},
+    [SIM_VOTE_PENDING] = {"had not answered", " when the run ended"},
+    [SIM_VOTE_SPLIT] = {"refused", " after voting for another node"},
+    [SIM_VOTE_STALE] = {"refused", " while keeping a vote of an older term"},
+    [SIM_VOTE_LOG] = {"refused", " while having a more up-to-date log"},
+    [SIM_VOTE_LEADER] = {"did not grant", " while still naming a leader"},
+    [SIM_VOTE_TERM] = {"refused", " while already in that term or a later one"},
+    [SIM_VOTE_REFUSED] = {"refused",
+                          ", although its term and log were recent enough"},
+    [SIM_VOTE_SILENT] = {"did not answer", ", which had arrived"},
+};
 
 static uint64_t count_attempts(const struct sim_node_activity *node)
 {
@@ -130,14 +158,11 @@ static void say_answers(struct sim_text *text, const struct why_stall *stall,
     uint64_t total = 0;
     for (size_t i = 0; i < SIM_VOTE_OUTCOME_COUNT; i++) {
         total += outcomes[i].count;
-        bool is_of_fault = i == SIM_VOTE_DOWN ||
-                           i == SIM_VOTE_PAUSED; /* It is said already. */
-        if (outcomes[i].count * 10 > attempts && !is_of_fault) {
+        if (outcomes[i].count * 10 > attempts && vote_texts[i].verb != NULL) {
             why__say(text, "%s %s %s of node %" PRIu32 "%s",
-                     sim_rec_nodes(&outcomes[i].nodes).text,
-                     why__vote_texts[i].verb,
+                     sim_rec_nodes(&outcomes[i].nodes).text, vote_texts[i].verb,
                      sim_count(outcomes[i].count, "request").text, candidate,
-                     why__vote_texts[i].circumstance);
+                     vote_texts[i].circumstance);
         }
     }
     if (total == 0) {

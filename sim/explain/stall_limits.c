@@ -99,19 +99,19 @@ static void say_limits_of_leaders(struct sim_text *text,
 {
     const struct sim_node_options *options = options_of(stall, stall->leader);
     uint64_t bandwidth = scenario_of(stall)->network.bandwidth;
-    if (throughput->commands.put_off > 0 &&
+    if (throughput->commands_put_off > 0 &&
         options->max_uncommitted_bytes <= FEW_UNCOMMITTED_BYTES) {
         why__say(
             text,
             "leaders put off %s, and \"max_uncommitted_bytes\" is %" PRIu64,
-            sim_count(throughput->commands.put_off, "command").text,
+            sim_count(throughput->commands_put_off, "command").text,
             (uint64_t)options->max_uncommitted_bytes);
     }
-    if (throughput->reads.put_off > 0 &&
+    if (throughput->reads_put_off > 0 &&
         options->max_pending_reads <= SIM_FEW_READS) {
         why__say(text,
                  "leaders put off %s, and \"max_pending_reads\" is %" PRIu32,
-                 sim_count(throughput->reads.put_off, "read").text,
+                 sim_count(throughput->reads_put_off, "read").text,
                  options->max_pending_reads);
     }
     if (options->max_inflight_messages <= FEW_IN_FLIGHT &&
@@ -270,7 +270,7 @@ static void say_snapshot_settings(struct sim_text *text,
         "and keeps the last %" PRIu64 " (\"keep\"), and the commit index "
         "reached %" PRIu64,
         (uint64_t)scenario->snapshots.every, (uint64_t)scenario->snapshots.keep,
-        sim_throughput_of(stall->rec, ever).commands.count);
+        sim_throughput_of(stall->rec, ever).commits);
 }
 
 static void say_awaited_message(struct sim_text *text,

@@ -5,6 +5,7 @@
 #include "sim/base/numbers.h"
 #include "sim/configuration.h"
 #include "sim/explain/stall_internal.h"
+#include "sim/stall/throughput.h"
 #include "sim/world/network.h"
 
 /* A leader usually has fewer messages in flight to a follower. */
@@ -113,24 +114,12 @@ static const struct rec_record *halfway(const struct why_stall *stall)
                                sim_middle_us(stall->reign_time) + 1);
 }
 
-static uint64_t highest_commit_before(const struct sim_recorder *rec,
-                                      uint32_t end)
-{
-    uint64_t highest = 0;
-    for (uint32_t at = 0; at < end; at++) {
-        const struct rec_record *r = sim_rec_get(rec, at);
-        if (r->kind == REC_STEP) {
-            highest = sim_max(highest, r->view.commit_index);
-        }
-    }
-    return highest;
-}
-
 static void say_growth(struct sim_text *text, const struct why_stall *stall)
 {
     const struct sim_activity *activity = stall->activity;
-    uint64_t committed = highest_commit_before(stall->rec, activity->end) -
-                         highest_commit_before(stall->rec, activity->first);
+    const struct sim_interval time = {
+        stall->time.from_us, stall->time.until_us + stall->symptom->stalls};
+    uint64_t committed = sim_throughput_of(stall->rec, time).commits;
     struct why_tally appended = {.count = 0};
     for (uint32_t node = 1; node <= activity->n; node++) {
         why__tally(&appended, node, activity->nodes[node].appended);

@@ -5,7 +5,6 @@
 #include "sim/base/numbers.h"
 #include "sim/explain/event_log.h"
 #include "sim/record/timeline.h"
-#include "sim/stall/throughput.h"
 
 static int compare_lines(const void *left, const void *right)
 {
@@ -82,27 +81,20 @@ static void give_lines(struct why_event_log *log, size_t max_lines,
     story->told = log->n > 0;
 }
 
-/* Returns the most informative part of the time in question: usually the
- * longest in which nothing came. */
+/* Returns the part of the time to show if the whole has too many events. */
 static struct sim_interval focus_of(const struct sim_recorder *rec,
                                     const struct sim_symptom *symptom)
 {
     const struct sim_timeline *timeline = &rec->timeline;
     struct sim_interval time = symptom->time;
-    if (symptom->kind == SIM_SYMPTOM_FEW_COMMITS) {
-        return sim_throughput_of(rec, time).commands.gap;
-    }
-    if (symptom->kind == SIM_SYMPTOM_FEW_READS) {
-        return sim_throughput_of(rec, time).reads.gap;
-    }
-    if (symptom->kind == SIM_SYMPTOM_FEW_RESPONSES) {
-        return sim_throughput_of(rec, time).unanswered;
-    }
     if (symptom->kind == SIM_SYMPTOM_SLOW_RESPONSE) {
         return (struct sim_interval){symptom->wait->from_us,
                                      symptom->wait->until_us};
     }
-    if (symptom->kind == SIM_SYMPTOM_FEW_ELECTIONS) {
+    if (symptom->kind == SIM_SYMPTOM_FEW_ELECTIONS ||
+        symptom->kind == SIM_SYMPTOM_FEW_COMMITS ||
+        symptom->kind == SIM_SYMPTOM_FEW_READS ||
+        symptom->kind == SIM_SYMPTOM_FEW_RESPONSES) {
         return sim_timeline_extent(timeline, time, SIM_NONE, SIM_STATE_LEADER)
             .longest;
     }
@@ -157,11 +149,6 @@ void why__add_symptom(const struct sim_recorder *rec,
         left_out += all > log.n ? all - log.n : 0;
     }
     for (size_t i = 0; i < story->n_lines; i++) {
-        if (symptom->kind == SIM_SYMPTOM_FEW_ELECTIONS &&
-            !story->lines[i].breach && !story->lines[i].is_named &&
-            story->lines[i].time_us < symptom->time.until_us) {
-            continue; /* the elections have their lines already */
-        }
         struct why_event_line *line = why__add_line(&log, 0, WHY_ESSENTIAL);
         line->line = story->lines[i];
         line->record = REC_NONE;

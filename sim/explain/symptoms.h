@@ -1,5 +1,5 @@
 /* Explains a symptom (something that a recorded run failed to do, or did too
- * often) by the faults, leaders, members and lost elections of its time. */
+ * often) by the faults, leaders and members of its time. */
 #ifndef SIM_WHY_SYMPTOMS_H
 #define SIM_WHY_SYMPTOMS_H
 

@@ -30,19 +30,6 @@ bool sim_campaign_begins(const struct sim_recorder *rec, uint32_t record)
            (r->view.role == SIM_CANDIDATE && before.role == SIM_FOLLOWER);
 }
 
-uint32_t sim_campaign_next(const struct sim_recorder *rec,
-                           struct sim_interval time, uint32_t from)
-{
-    uint32_t first = sim_rec_count_before(rec, time.from_us);
-    uint32_t end = sim_rec_count_before(rec, time.until_us);
-    for (uint32_t at = from > first ? from : first; at < end; at++) {
-        if (sim_campaign_begins(rec, at) || begins_round(rec, at)) {
-            return at;
-        }
-    }
-    return REC_NONE;
-}
-
 /* --- its end -------------------------------------------------------------- */
 
 static void find_end(const struct sim_recorder *rec, struct sim_round *round)
@@ -255,7 +242,8 @@ static void count_votes(const struct sim_recorder *rec, struct sim_round *round)
     }
 }
 
-struct sim_round sim_round_of(const struct sim_recorder *rec, uint32_t record)
+static struct sim_round round_of(const struct sim_recorder *rec,
+                                 uint32_t record)
 {
     const struct rec_message *first =
         &rec->messages[sim_rec_sent_from(rec, record)];
@@ -283,7 +271,7 @@ bool sim_round_next(const struct sim_recorder *rec, struct sim_interval time,
     for (uint32_t i = sim_rec_sent_from(rec, from);
          i < rec->n_messages && rec->messages[i].made < end; i++) {
         if (asks_for_votes(&rec->messages[i])) {
-            *round = sim_round_of(rec, rec->messages[i].made);
+            *round = round_of(rec, rec->messages[i].made);
             return true;
         }
     }

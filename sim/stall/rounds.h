@@ -47,15 +47,6 @@ struct sim_round {
 /* Returns whether the node becomes a candidate in the step, or wins at once. */
 bool sim_campaign_begins(const struct sim_recorder *rec, uint32_t record);
 
-/* Returns the first step of that time, from record `from` on, in which a node
- * begins a campaign or a round, or REC_NONE. A campaign has no round if its
- * node is the only voter, or if its messages are not classified. */
-uint32_t sim_campaign_next(const struct sim_recorder *rec,
-                           struct sim_interval time, uint32_t from);
-
-/* Returns the round that this step begins. */
-struct sim_round sim_round_of(const struct sim_recorder *rec, uint32_t record);
-
 /* Replaces `*round` by the next one that begins in that time, or by the first
  * if it is all zero. Returns false if there is none. */
 bool sim_round_next(const struct sim_recorder *rec, struct sim_interval time,

@@ -1,8 +1,5 @@
 #include "sim/stall/throughput.h"
 
-#include <stdlib.h>
-
-#include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "sim/configuration.h"
 
@@ -67,26 +64,6 @@ uint64_t sim_stall_write_us(const struct sim_recorder *rec,
     return writes > 0 ? took_us / writes : 0;
 }
 
-/* Extends `*longest` to the gap from `*last_us` to `now_us` if that is longer,
- * and moves `*last_us` on. */
-static void close_gap(struct sim_interval *longest, uint64_t *last_us,
-                      uint64_t now_us)
-{
-    if (now_us - *last_us > sim_length_us(*longest)) {
-        *longest = (struct sim_interval){*last_us, now_us};
-    }
-    *last_us = now_us;
-}
-
-static void count_requests(struct sim_throughput *throughput,
-                           const struct rec_record *r)
-{
-    bool refused = r->put_off && r->view.role == SIM_LEADER;
-    throughput->commands.put_off += refused && r->input == SIM_INPUT_PROPOSAL;
-    throughput->reads.put_off += refused && r->input == SIM_INPUT_READ;
-    throughput->reads.count += r->n_ready;
-}
-
 /* Counts requests, and derives the mean commit time by Little's law. */
 static void measure_steps(const struct sim_recorder *rec,
                           struct sim_interval time,
@@ -95,9 +72,7 @@ static void measure_steps(const struct sim_recorder *rec,
     uint64_t appended = 0;
     uint64_t committed = 0;
     uint64_t waited_us = 0;
-    uint64_t step_us = time.from_us; /* the last step, commit and read */
-    uint64_t commit_us = time.from_us;
-    uint64_t read_us = time.from_us;
+    uint64_t step_us = time.from_us;
     uint32_t end = sim_rec_count_before(rec, time.until_us);
     for (uint32_t at = 0; at < end; at++) {
         const struct rec_record *r = sim_rec_get(rec, at);
@@ -105,27 +80,24 @@ static void measure_steps(const struct sim_recorder *rec,
             continue;
         }
         if (r->time_us >= time.from_us) {
-            count_requests(throughput, r);
+            bool is_busy = r->put_off && r->view.role == SIM_LEADER;
+            throughput->commands_put_off +=
+                is_busy && r->input == SIM_INPUT_PROPOSAL;
+            throughput->reads_put_off += is_busy && r->input == SIM_INPUT_READ;
             if (appended > committed) {
                 waited_us += (appended - committed) * (r->time_us - step_us);
             }
             step_us = r->time_us;
             if (r->view.commit_index > committed) {
-                throughput->commands.count += r->view.commit_index - committed;
-                close_gap(&throughput->commands.gap, &commit_us, r->time_us);
-            }
-            if (r->n_ready > 0) {
-                close_gap(&throughput->reads.gap, &read_us, r->time_us);
+                throughput->commits += r->view.commit_index - committed;
             }
         }
         appended =
             r->accepted && r->accepted_index > 0 ? r->accepted_index : appended;
         committed = sim_max(committed, r->view.commit_index);
     }
-    close_gap(&throughput->commands.gap, &commit_us, time.until_us);
-    close_gap(&throughput->reads.gap, &read_us, time.until_us);
-    if (throughput->commands.count > 0) {
-        throughput->commit_us = waited_us / throughput->commands.count;
+    if (throughput->commits > 0) {
+        throughput->commit_us = waited_us / throughput->commits;
     }
 }
 
@@ -133,8 +105,6 @@ static void measure_client_waits(const struct sim_recorder *rec,
                                  struct sim_interval time,
                                  struct sim_throughput *throughput)
 {
-    uint64_t *responses = sim_calloc(rec->n_operations + 1, sizeof *responses);
-    size_t n = 0;
     for (size_t i = 0; i < rec->n_operations; i++) {
         const struct rec_operation *operation = &rec->operations[i];
         bool ended = operation->text != SIZE_MAX &&
@@ -148,16 +118,7 @@ static void measure_client_waits(const struct sim_recorder *rec,
                 throughput->n_clients = operation->client + 1;
             }
         }
-        if (ended && operation->node != SIM_NONE && until_us >= time.from_us) {
-            responses[n++] = until_us;
-        }
     }
-    responses[n++] = time.until_us;
-    qsort(responses, n, sizeof *responses, sim_compare_numbers);
-    for (size_t i = 0; i < n; i++) {
-        close_gap(&throughput->unanswered, &time.from_us, responses[i]);
-    }
-    free(responses);
 }
 
 struct sim_throughput sim_throughput_of(const struct sim_recorder *rec,

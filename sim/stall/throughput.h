@@ -6,13 +6,9 @@
 #include "sim/record/queries.h"
 
 struct sim_throughput {
-    struct sim_served {
-        uint64_t count;          /* Committed entries, or answered reads. */
-        uint64_t put_off;        /* Requests that a leader refused as busy. */
-        struct sim_interval gap; /* The longest time with none served. */
-    } commands, reads;
-    struct sim_interval unanswered; /* The longest time without a response. */
-    uint64_t commit_us;             /* From append to commit, on average. */
+    uint64_t commits; /* The entries that were committed. */
+    uint64_t commands_put_off, reads_put_off; /* By a leader that was busy. */
+    uint64_t commit_us;  /* From append to commit, on average. */
     uint32_t n_clients;  /* The highest client number that waited, plus 1. */
     uint64_t operations; /* The operations that clients waited for. */
     uint64_t waited_us;  /* The sum of those waits. */

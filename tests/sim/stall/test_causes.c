@@ -49,8 +49,7 @@ Test(missed_causes, what_is_too_slow_is_reported_with_its_metrics)
                   "Nodes 2 and 3 did not answer # requests of node 1 before "
                   "the campaign had ended",
                   "Nodes 2 and 3 refused # requests of node 1 after voting for "
-                  "another node"},
-         .lines = {"; it loses "}},
+                  "another node"}},
         {.body =
              "'duration': '10s', 'network': {'delay': '20ms'}, 'workload': "
              "{'clients': 8, 'rate': '100/s', 'give_up': '35ms', 'operations': "
@@ -365,7 +364,7 @@ Test(missed_causes, a_stall_is_named_by_the_exchange_that_repeats)
                   "# of # messages from node 3 to node 1 did not arrive",
                   "The last # of these requests to node 3 all follow entry # "
                   "of term 1, which it does not have"},
-         .lines = {"at this time, the clock of 2", "is follower of term 1"}},
+         .lines = {"is follower of term 1"}},
     };
     EXPECT_CASES(cases);
 }

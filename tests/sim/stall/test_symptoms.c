@@ -14,7 +14,7 @@ Test(missed, no_majority_works)
                   "For # s, no majority of the voters (1, 2, 3, 4, 5) was "
                   "working and connected"},
          .lines = {"crash: node 3", "of term 1 when its timer expires",
-                   "none from 3, 4, 5 (down)", "restart: node 3"}},
+                   "restart: node 3"}},
         {.body = "'duration': '6s', 'nodes': 5, 'faults': [{'at': '2s', "
                  "'partition': [[1, 2], [3, 4], [5]], 'for': '2s'}], 'expect': "
                  "{'during': [{'from': '2s', 'until': '4s', "
@@ -22,8 +22,7 @@ Test(missed, no_majority_works)
          .says = {"From # s to # s, the network was split into 1, 2 | 3, 4 | 5",
                   "For # s, no majority of the voters (1, 2, 3, 4, 5) was "
                   "working and connected"},
-         .lines = {"split into 1, 2 | 3, 4 | 5",
-                   "none from 1, 2, 5 (the link is cut)"}},
+         .lines = {"split into 1, 2 | 3, 4 | 5"}},
         {.body =
              "'duration': '6s', 'faults': [{'at': '2s', 'disk': {'nodes': "
              "'followers', 'hangs': true}, 'for': '2s'}], 'expect': {'during': "
@@ -87,8 +86,7 @@ Test(missed, a_leader_waits_in_vain)
          .says = {"Nodes 2 and 3 were down from # s to # s",
                   "For # s, no majority of the voters (1, 2, 3) was working "
                   "and connected"},
-         .lines = {"crash: node 2", "steps down as leader",
-                   "none from 2, 3 (down)"}},
+         .lines = {"crash: node 2", "steps down as leader"}},
     };
     EXPECT_CASES(cases);
 }
@@ -125,9 +123,7 @@ Test(missed, elections_fail)
                   "Node 1 campaigned once, and never won",
                   "Nodes 2 and 3 granted # requests of node 1, but the network "
                   "lost the answers"},
-         .lines =
-             {"campaigns in term 1 and loses: votes from 1 (1 of 3 voters)",
-              "becomes leader of term"}},
+         .lines = {"becomes leader of term"}},
         {.body = "'duration': '6s', 'faults': [{'at': '1s', 'isolate': 3, "
                  "'for': '1s'}, {'at': '1.9s', 'crash': 1}, {'at': '2s', "
                  "'cut': {'from': 2, 'to': 3}}], 'expect': {'during': "
@@ -136,8 +132,7 @@ Test(missed, elections_fail)
                   "From # s to # s, no message passed from 2 to 3",
                   "For # s, no majority of the voters (1, 2, 3) was working "
                   "and connected"},
-         .lines = {"crash: node 1",
-                   "from 2 (the log there is more up-to-date)"}},
+         .lines = {"crash: node 1"}},
         {.body = "'duration': '2s', 'faults': [{'at': '1s', 'crash': "
                  "'leader'}], 'expect': {'during': [{'from': '1s', 'until': "
                  "'1.1s', 'elections_at_least': 1}]}",
@@ -162,9 +157,7 @@ Test(missed, voters_ignore_a_node_that_hears_no_leader)
                   "Nodes 1 and 2 did not grant # requests of node 3 while "
                   "still naming a leader",
                   "As leader, node 1 sent # heartbeats and # requests with "
-                  "entries to node 3"},
-         .lines = {"campaigns in term 2 and loses: votes from 3 (1 of 3 "
-                   "voters); none from 1, 2 (has a leader)"}},
+                  "entries to node 3"}},
         {.body = "'duration': '6s', 'faults': [{'at': '2s', 'cut': {'from': "
                  "[1, 2], 'to': 3}, 'for': '3s'}], 'expect': {'during': "
                  "[{'from': '2s', 'until': '5s', 'elections_at_least': 1}]}",
@@ -175,8 +168,7 @@ Test(missed, voters_ignore_a_node_that_hears_no_leader)
               "Nodes 1 and 2 refused # requests of node 3 while having a more "
               "up-to-date log",
               "As leader, node 1 sent # heartbeats and # requests with entries "
-              "to node 3"},
-         .lines = {"asks for pre-votes for term 2 and loses"}},
+              "to node 3"}},
     };
     EXPECT_CASES(cases);
 }
@@ -204,7 +196,7 @@ Test(missed, an_operation_waits)
          .says = {"Nodes 2 and 3 were down from # s to # s",
                   "For # s, no majority of the voters (1, 2, 3) was working "
                   "and connected"},
-         .lines = {"crash: node 2", "none from 2, 3 (down)"}},
+         .lines = {"crash: node 2"}},
     };
     EXPECT_CASES(cases);
 }
@@ -264,8 +256,7 @@ Test(missed, another_leader_other_members_and_logs)
              "'expect': {'log': [{'node': 1, 'begins_with': [1, 1, 2]}]}",
          .says = {"Node 2 has led term 4 since # s",
                   "No node led for # s of that time"},
-         .lines = {"(the log there is more up-to-date)",
-                   "becomes leader of term 4"}},
+         .lines = {"becomes leader of term 4"}},
     };
     EXPECT_CASES(cases);
 }
@@ -306,16 +297,14 @@ Test(missed, progress)
                   "for another node",
                   "Nodes 1, 3 and 4 refused # requests of node 2 after voting "
                   "for another node"},
-         .lines = {"none from 1, 2, 4 (voted for another candidate); the same ",
-                   "is candidate of term"}},
+         .lines = {"is candidate of term"}},
         {.body = "'duration': '3s', 'disk': {'fsync': '400ms'}, 'expect': "
                  "{'progress_within': '3s'}",
          .says = {"Nodes 1 and 2 campaigned # times, and never won",
                   "Nodes 2 and 3 did not answer # requests of node 1 in time, "
                   "because messages waited for a disk",
                   "Nodes 1 and 3 did not answer # requests of node 2 in time, "
-                  "because messages waited for a disk"},
-         .lines = {"(the disk is too slow)"}},
+                  "because messages waited for a disk"}},
     };
     EXPECT_CASES(cases);
 }
@@ -331,8 +320,7 @@ Test(missed, nothing_is_expected_too_soon)
                   "Nodes 2 and 3 had not answered # requests of node 1 when "
                   "the run ended",
                   "Nodes 1 and 3 had not answered # requests of node 2 when "
-                  "the run ended"},
-         .lines = {"none from 2, 3 (no answer yet when the run ended)"}},
+                  "the run ended"}},
         {.body =
              "'duration': '4s', 'workload': {'clients': 0}, 'faults': [{'at': "
              "'1s', 'isolate': 'leader'}, {'at': '1.1s', 'propose': {'to': "
@@ -730,9 +718,7 @@ Test(missed, the_narrowest_place_is_named)
                  "Node 3 never campaigned",
                  "Node 2 asked for pre-votes # times, and never began a new "
                  "term",
-             },
-         .lines = {"(the log there is more up-to-date; a witness never leads "
-                   "itself)"}},
+             }},
     };
     EXPECT_CASES(cases);
 }

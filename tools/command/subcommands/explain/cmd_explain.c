@@ -101,7 +101,7 @@ static const struct option_row options[] = {
      .help = "Print every step found on the way to the violation, not only the "
              "nearest ones, every thread that waits, and more of the lines "
              "that were printed before a client program's finding. For a "
-             "stall, print the whole report, and the faults and elections of "
+             "stall, print the whole report, and the faults and leaders of "
              "its time. With "
              "--step, print the whole logs."},
     {.name = "step",

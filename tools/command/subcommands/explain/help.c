@@ -32,10 +32,9 @@ static const struct help_line description[] = {
      "faults, the state of each node, what the nodes did and failed to do, the "
      "messages that repeat, and the last steps that changed something. It "
      "cites a rule only if a node broke it."},
-    {NULL,
-     "If expectations of the scenario were missed, it prints the faults, "
-     "leaders and lost elections of that time. After each expectation it says "
-     "what the nodes did, and which settings limited them."},
+    {NULL, "If expectations of the scenario were missed, it prints the faults, "
+           "leaders and members of that time. After each expectation it says "
+           "what the nodes did, and which settings limited them."},
     {NULL,
      "All of that is observed from outside, so it works for every Raft. For "
      "one in Python or Go, the run is then repeated, and the state is read "
