@@ -80,8 +80,9 @@
   >   {"at": "60ms", "propose": {"to": 1, "key": "a"}}, {"at": "60ms", "propose": {"to": 1, "key": "b"}},
   >   {"at": "70ms", "expire_timer": 2}, {"at": "150ms", "crash": 2, "for": "10ms"},
   >   {"at": "170ms", "expire_timer": 2}]' >behind.json
-  $ raftsim explain behind.json --node stalls.py --json | members clue exchange | sed -E 's/[0-9]+/N/g'
-  "clue":"Node N rejected the same append_request from node N, for the entries from N on, N times."
+  $ raftsim explain behind.json --node stalls.py --json | members clue exchange | sed -E 's/[0-9]+/N/g' |
+  >   pick -o 'The last N of these requests to node N all follow entry N of term N|"exchange".*'
+  The last N of these requests to node N all follow entry N of term N
   "exchange":"append_request rejected"
 
 ## A vote that arrives twice is shown twice (all)
@@ -163,14 +164,14 @@ What would end a statement, or begin markup, is written as a number.
   Nothing to explain: the run is as expected. (raftsim's built-in library)
   [1]
   $ explain "$unmet" |
-  > pick -o '^What was expected|^/expect.* saw |^In the way: leaders were asked for |^To see the whole run: '
+  > pick -o '^What was expected|^/expect.* saw |had a fault|^To see the whole run: '
   What was expected
   /expect/commits_at_least: expected at least 1000000 commits, saw
-  In the way: leaders were asked for
+  had a fault
   To see the whole run:
   [1]
-  $ explain '"expect": {"progress_within": "1us"}' | pick -o 'In the way: no election timeout expired from' | uniq
-  In the way: no election timeout expired from
+  $ explain '"expect": {"progress_within": "1us"}' | pick -o 'No timer expired on nodes 1, 2 and 3'
+  No timer expired on nodes 1, 2 and 3
 
 ## It shows the remarks of the run
 

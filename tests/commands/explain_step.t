@@ -20,12 +20,12 @@ One step of a run: its number in the trace, and the state that `explain --step` 
   [   0.013673] 1  -> 3 append_request: term 3, entry 8 after entry 7 of term 2,
                    commit 0
   
+  This is the state after the step:
   node  role          term vote commit  index  1  2  3  4  5  6  7  8
      1  leader           3    1      0      |  1  1  1  1  1  1  2  3
      2  follower         3    1      0      |  1  1
      3  follower         3    1      0      |
   
-  This is the state after the step.
   A log shows the term of each entry.
   $ state s.json --step 1
   node  role          term vote commit  index  1  2  3  4  5  6  7
@@ -33,7 +33,6 @@ One step of a run: its number in the trace, and the state that `explain --step` 
      2  not started      -    -      -      |
      3  not started      -    -      -      |
   
-  This is the state after the step.
   A log shows the term of each entry.
 
 ## Snapshots and nodes that are down are marked
@@ -44,10 +43,9 @@ One step of a run: its number in the trace, and the state that `explain --step` 
      2  follower         3    1      8      |  s  s  s  s  s  s  s  s  3
      3  down             3    1      -      |  1  1  1  1  1  1  2  3
   
-  This is the state after the step.
   A log shows the term of each entry.
-  s: Node 2 has a snapshot up to entry 8 of term 3.
   A node that is down shows what its disk has, in entries or in a snapshot.
+  s: The snapshot of node 2 ends with entry 8 of term 3.
 
 ## Long logs are shown in ranges, within 80 columns
 
@@ -64,7 +62,6 @@ One step of a run: its number in the trace, and the state that `explain --step` 
      1      | 1017 1018 1019 1020 1021 1022 1023 1024 1025 1026 1027 1028 1029
      2      |
   
-  This is the state after the step.
   A log shows the term of each entry.
   The entries before index 401 are left out; --all shows them.
   $ state long.json --step 2 --all | sed -n 1,4p

@@ -65,12 +65,12 @@ Only the timeline of the script and the expectations may make a pass longer. The
   $ fits raftsim run s.json --strict; pick 'more lines' <out
   FAILED: a part of the scenario tested nothing, or not what it seems to To reproduce
   ... and 13 more lines
-  $ scenario "\"expect\": {\"during\": [$(times 12 '{"from": "0s", "until": "1s", "commits_at_least": 9999}')]}" >s.json
+  $ scenario "\"expect\": {\"during\": [$(times 16 '{"from": "0s", "until": "1s", "commits_at_least": 9999}')]}" >s.json
   $ fits raftsim run s.json; pick 'more lines' <out
   FAILED: an expectation was not met To reproduce To explain
-  ... and 10 more lines
+  ... and 4 more lines
   $ raftsim run s.json --details | pick -c '^/expect'
-  12
+  16
   [1]
 
 ## A pass tells what happened, and what held
