@@ -297,9 +297,10 @@ Test(decision, all_outputs_of_a_test_agree)
         test_clear(&test);
     }
 
-    /* The worlds have each verdict, and each standing that they can have. */
+    /* The worlds have each verdict, and each standing but the rare ones. */
+    const unsigned rare = 1u << STANDING_NO_RATE | 1u << STANDING_UNCONFIRMED;
     cr_expect_eq(seen[WITH_BASELINE] & seen[WITH_OTHER_BUILD], 7);
-    cr_expect_eq(standings | 1u << STANDING_NO_RATE, (2u << STANDING_OPEN) - 1);
+    cr_expect_eq(standings | rare, (2u << STANDING_UNCONFIRMED) - 1);
 }
 
 Test(decision, all_outputs_of_a_sweep_agree)
