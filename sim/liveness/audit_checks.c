@@ -595,7 +595,7 @@ static enum liveness_state measure_fresh(struct sim_audit *audit)
 /* -------------------------------------------------------------------------- */
 
 const struct liveness_check audit__checks[] = {
-    {"answer all requests that it had taken", .is_for = is_member,
+    {"answer one of the requests that it had taken", .is_for = is_member,
      .state = all_are_answered, .violation = SIM_CHECK_REQUEST_NOT_ANSWERED,
      .outlasts_leader = true},
     {.attempt = audit__ask_last_requests,

@@ -16,7 +16,6 @@ void sim_progress_fail(struct sim_progress *progress, enum sim_check check,
     if (symptom.time.until_us == 0) {
         symptom.time.until_us = cluster->now_us;
     }
-    symptom.count = 1;
     symptom.stalls = true;
     if (!progress->missed.stalls) {
         progress->missed = symptom;
@@ -94,7 +93,7 @@ static void find_missing(const struct sim_progress *progress,
                                ? "the client programs could not write"
                            : cluster->traits.serves_writes
                                ? "no new write was answered with OK"
-                               : "no new command was committed");
+                               : "no new command was committed and applied");
     } else if (straggler != SIM_NONE) {
         uint64_t applied = cluster->machines[straggler].last_applied;
         symptom->kind = sim_has_no_leader(cluster) ? SIM_SYMPTOM_FEW_ELECTIONS

@@ -196,13 +196,27 @@ static bool pre_votes_for_older_log(const struct rule_step *s)
 
 /* --- timeouts ------------------------------------------------------------ */
 
+/* Returns whether the node has voted for the candidate that asks. Its answer
+ * may follow in a later step, when that vote is durable. */
+static bool votes_for_sender(const struct rule_step *s)
+{
+    const struct rec_message *answer =
+        sim_rec_first_sent(s->rec, s->record, SIM_MESSAGE_VOTE_RESPONSE);
+    if (answer != NULL) {
+        return rules__grants(s, SIM_MESSAGE_VOTE_RESPONSE);
+    }
+    return rules__receives(s, SIM_MESSAGE_VOTE_REQUEST) &&
+           s->after->hard_state.vote == s->input->from &&
+           s->after->hard_state.term == s->input->message.term;
+}
+
 /* Returns whether a request that gets no vote restarts the election timer. */
 static bool restarts_timer(const struct rule_step *s)
 {
     return is_asked_for_vote(s) && s->machine->type != NULL &&
            s->before->role == SIM_FOLLOWER && s->after->role == SIM_FOLLOWER &&
            sim_rec_get(s->rec, s->r->before)->deadline_us < s->r->deadline_us &&
-           !rules__grants(s, SIM_MESSAGE_VOTE_RESPONSE) &&
+           !votes_for_sender(s) &&
            rules__report(s->how, ", and waits anew for a leader, though it %s",
                          rules__grants(s, SIM_MESSAGE_PRE_VOTE_RESPONSE)
                              ? "only granted a pre-vote"

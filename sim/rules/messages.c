@@ -320,13 +320,14 @@ static bool repeats_request(const struct rule_step *s, uint32_t number)
         if (granted + rejected < MIN_RESPONSES) {
             break;
         }
-        return rules__report(
-                   s->how,
-                   ", and has sent %u only %s after %s for %s, though that %s",
-                   last->to, granted > 0 ? "heartbeats" : "requests",
-                   sim_phrase_entry(last->message.place).text,
-                   sim_seconds(since_us).text,
-                   granted > 0 ? "lacks what follows" : "rejects them") &&
+        return rules__report(s->how,
+                             ", and has sent node %u only %s after %s for %s, "
+                             "though that node %s",
+                             last->to, granted > 0 ? "heartbeats" : "requests",
+                             sim_phrase_entry(last->message.place).text,
+                             sim_seconds(since_us).text,
+                             granted > 0 ? "lacks what follows"
+                                         : "rejects them") &&
                sim_show_entry(s->evidence, "it repeats requests after",
                               last->message.place) &&
                sim_show_node(s->evidence,

@@ -1,5 +1,7 @@
 /* Compares the log position in a request with the log of its sender. Receivers
  * are judged by that position, so a wrong one would put the blame on them. */
+#include <inttypes.h>
+
 #include <assert.h>
 
 #include "sim/check/evidence.h"
@@ -71,10 +73,11 @@ bool rules__misstates_last(const struct rule_message *m)
 {
     struct sim_position said = m->sent->message.place;
     return has_wrong_last(m->rec, m->sent) &&
-           rules__report(
-               m->how, "; the request says that its log %s, though that log %s",
-               sim_phrase_end(said).text,
-               sim_phrase_end(m->made->view.last).text) &&
+           rules__report(m->how,
+                         "; the request names entry %" PRIu64
+                         " of term %" PRIu64 ", though its log %s",
+                         said.index, said.term,
+                         sim_phrase_end(m->made->view.last).text) &&
            sim_show_entry(m->evidence, "its request names", said) &&
            sim_show_entry(m->evidence, "its log ends with", m->made->view.last);
 }
