@@ -74,8 +74,7 @@ static void check_count(struct sim_expect_tracker *tracker,
                             .target = before + count->at_least,
                             .min_rise = count->at_least,
                             .due_us = end_us};
-        struct sim_symptom symptom = {.kind = count->too_few,
-                                      .count = count->at_least};
+        struct sim_symptom symptom = {.kind = count->too_few};
         expect__note(
             tracker, state, sim_phrase("/%ss_at_least", count->what).text,
             symptom, &late, "expected at least %s, saw %" PRIu64,
@@ -83,8 +82,7 @@ static void check_count(struct sim_expect_tracker *tracker,
             seen);
     }
     if (seen > count->at_most) {
-        struct sim_symptom symptom = {.kind = count->too_many,
-                                      .count = count->at_most};
+        struct sim_symptom symptom = {.kind = count->too_many};
         expect__note(
             tracker, state, sim_phrase("/%ss_at_most", count->what).text,
             symptom, NULL, "expected at most %s, saw %" PRIu64,
@@ -215,8 +213,7 @@ static void check_log_terms(struct sim_expect_tracker *tracker,
     const struct sim_expect_log *log = &state->window->logs[i];
     struct late late = {
         .kind = LATE_LOG, .window = state->window, .log = i, .due_us = end_us};
-    struct sim_symptom symptom = {
-        .kind = SIM_SYMPTOM_LOG, .node = log->node, .count = 1};
+    struct sim_symptom symptom = {.kind = SIM_SYMPTOM_LOG, .node = log->node};
     char key[24];
     snprintf(key, sizeof key, "/log/%u", i);
     sim_tip tip = sample->tips[log->node];
@@ -228,7 +225,6 @@ static void check_log_terms(struct sim_expect_tracker *tracker,
     uint64_t end = sim_log_tree_position(tracker->tree, tip).index;
     for (uint64_t index = 1; index <= log->n_terms; index++) {
         uint64_t wanted = log->terms[index - 1];
-        symptom.count = index;
         bool exists = index <= end;
         sim_tip entry =
             exists ? sim_log_tree_ancestor(tracker->tree, tip, index) : tip;

@@ -54,6 +54,11 @@ struct sim_stall_summary {
     /* The request that keeps failing, such as "append_request rejected", or
      * empty. Stalls with the same `exchange` are grouped. */
     char exchange[48];
+    /* The last usual answer to such a request, unless it is right: who made it
+     * in which step, and its position among that step's messages. */
+    uint32_t answering_node; /* SIM_NONE without such an answer. */
+    uint64_t answer_step, answer_position;
+    const char *answer_fault; /* What is wrong with it, as a predicate. */
 };
 
 /* The step to blame, and which steps to trace. A zeroed one blames nothing. */

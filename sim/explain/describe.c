@@ -139,8 +139,11 @@ static void add_election(struct sim_text *text, const struct sim_recorder *rec,
     const struct rec_record *r = sim_rec_get(rec, record);
     struct sim_set votes = sim_rec_votes(rec, record, NULL);
     struct sim_position last = sim_rec_view_before(rec, record).last;
-    sim_text_add(text, "becomes leader of term %" PRIu64 " with %s",
-                 r->view.hard_state.term, log_up_to(last).text);
+    sim_text_add(text, "becomes leader of term %" PRIu64,
+                 r->view.hard_state.term);
+    if (!rec->machines[r->node].traits.hides_log) {
+        sim_text_add(text, " with %s", log_up_to(last).text);
+    }
     if (rec->machines[r->node].traits.hides_vote) {
         return;
     }
@@ -257,7 +260,8 @@ static void describe_commit(const struct sim_recorder *rec, uint32_t record,
         sim_text_put(
             text, sim_phrase_entry(sim_rec_last_committed(rec, record)).text);
     }
-    if (sim_rec_leads(rec, record)) {
+    if (sim_rec_leads(rec, record) &&
+        !rec->machines[r->node].traits.hides_log) {
         struct sim_set set =
             sim_rec_acknowledged(rec, record, r->view.commit_index);
         sim_text_add(text, ", acknowledged by ");

@@ -5,8 +5,12 @@
 #include <string.h>
 
 #include "sim/base/numbers.h"
+#include "sim/configuration.h"
 #include "sim/explain/epochs.h"
+#include "sim/explain/internal.h"
 #include "sim/explain/stall_internal.h"
+#include "sim/node.h"
+#include "sim/record/timeline.h"
 #include "sim/stall/throughput.h"
 #include "sim/world/host.h"
 
@@ -35,6 +39,7 @@ static const struct {
     {SIM_STATE_DISK_HUNG, 0, "had a disk that hung", "had disks that hung"},
     {SIM_STATE_DISK_FAULTY, SIM_STATE_DISK_HUNG, "had a slow or failing disk",
      "had slow or failing disks"},
+    {SIM_STATE_CLOCK_FAULTY, 0, "had a faulty clock", "had faulty clocks"},
     {SIM_STATE_CALLS_FAIL, 0, "had calls that failed", "had calls that failed"},
     {SIM_STATE_NO_CLIENTS, 0, "was cut off from clients",
      "were cut off from clients"},
@@ -146,29 +151,74 @@ static void say_majority(struct sim_text *text, const struct why_stall *stall)
     free(voters.bytes);
 }
 
+/* Says which nodes went down more often than the time that they were down
+ * shows. */
+static void say_crashes(struct sim_text *text, const struct why_stall *stall)
+{
+    struct why_tally crashes = {.count = 0};
+    for (uint32_t node = 1; node <= stall->rec->n; node++) {
+        uint64_t count = stall->activity->nodes[node].crashes;
+        bool was_down = sim_timeline_extent(&stall->rec->timeline, stall->time,
+                                            node, SIM_STATE_DOWN)
+                            .us > 0;
+        why__tally(&crashes, node, count > was_down ? count : 0);
+    }
+    if (crashes.count > 0) {
+        why__say(text, "%s went down %s", sim_rec_nodes(&crashes.nodes).text,
+                 why__times(crashes.count).text);
+    }
+}
+
+/* Says that no fault struck, or names the last. A jump of a clock takes no
+ * time, so no other sentence has it. */
+static void say_no_lasting_fault(struct sim_text *text,
+                                 const struct why_stall *stall)
+{
+    for (uint32_t at = stall->activity->end; at-- > stall->activity->first;) {
+        const struct rec_record *r = sim_rec_get(stall->rec, at);
+        if (r->kind == REC_EVENT && r->rare->event->kind == SIM_WORLD_FAULT &&
+            r->time_us > stall->time.from_us) {
+            struct sim_text fault = {0};
+            why__describe_event(stall->rec, at, &fault);
+            why__say(text, "no fault lasted, and the last one struck at %s: %s",
+                     sim_seconds(r->time_us).text, fault.bytes);
+            free(fault.bytes);
+            return;
+        }
+    }
+    why__say(text, "%s, no node, link or disk had a fault",
+             span(stall->time).text);
+}
+
 /* A scenario may give a clock its rate for the whole run, without a fault. */
 static void say_clocks(struct sim_text *text, const struct why_stall *stall)
 {
-    const struct sim_epoch *epoch =
-        sim_timeline_at(&stall->rec->timeline, sim_middle_us(stall->time));
+    const struct sim_timeline *timeline = &stall->rec->timeline;
+    size_t last = sim_timeline_find(timeline, stall->time.until_us - 1);
     struct sim_set wrong = {{0}};
-    uint32_t most_ppm = 0;
-    for (uint32_t node = 1; node <= epoch->n; node++) {
-        if (sim_epoch_has_wrong_clock(epoch, node)) {
-            sim_set_add(&wrong, node);
-            most_ppm = (uint32_t)sim_max(
-                most_ppm, (uint32_t)abs(epoch->of[node].rate_ppm));
+    uint64_t most_ppm = 0;
+    bool is_slow = false;
+    bool is_fast = false;
+    for (size_t i = sim_timeline_find(timeline, stall->time.from_us); i <= last;
+         i++) {
+        const struct sim_epoch *epoch = sim_timeline_get(timeline, i);
+        for (uint32_t node = 1; node <= epoch->n; node++) {
+            int32_t rate_ppm = epoch->of[node].rate_ppm;
+            if (sim_epoch_has_wrong_clock(epoch, node)) {
+                sim_set_add(&wrong, node);
+                most_ppm = sim_max(most_ppm, (uint64_t)abs(rate_ppm));
+                is_slow = is_slow || rate_ppm < 0;
+                is_fast = is_fast || rate_ppm > 0;
+            }
         }
     }
 
-    if (sim_set_count(&wrong) == 1) {
-        uint32_t node = sim_set_next(&wrong, SIM_NONE);
-        why__say(text, "the clock of node %" PRIu32 " ran %s too %s", node,
-                 sim_percent(most_ppm).text,
-                 epoch->of[node].rate_ppm < 0 ? "slow" : "fast");
-    } else if (most_ppm > 0) {
-        why__say(text, "the clocks of %s ran up to %s too fast or too slow",
-                 sim_rec_nodes(&wrong).text, sim_percent(most_ppm).text);
+    if (most_ppm > 0) {
+        why__say(text, "the clock%s of %s ran up to %s too %s%s%s",
+                 sim_set_count(&wrong) > 1 ? "s" : "",
+                 sim_rec_nodes(&wrong).text,
+                 sim_percent((uint32_t)most_ppm).text, is_fast ? "fast" : "",
+                 is_fast && is_slow ? " or too " : "", is_slow ? "slow" : "");
     }
 }
 
@@ -252,12 +302,12 @@ void why__say_conditions(struct sim_text *text, const struct why_stall *stall)
          row++) {
         say_node_fault(text, stall, row);
     }
+    say_crashes(text, stall);
     say_links(text, stall);
     if (text->size > size_before) {
         say_majority(text, stall);
     } else {
-        why__say(text, "%s, no node, link or disk had a fault",
-                 span(stall->time).text);
+        say_no_lasting_fault(text, stall);
     }
     say_clocks(text, stall);
     say_speeds(text, stall);

@@ -4,6 +4,9 @@
 
 #include "sim/configuration.h"
 #include "sim/explain/stall_internal.h"
+#include "sim/node.h"
+#include "sim/record/queries.h"
+#include "sim/record/timeline.h"
 #include "sim/stall/rounds.h"
 
 /* The words around "5 requests of node 1", after the names of the voters. A
@@ -19,14 +22,18 @@ static const struct {
                                ", but a cut link stopped the answers"},
     [SIM_VOTE_RESPONSE_LOST] = {"granted",
                                 ", but the network lost the answers"},
-    [SIM_VOTE_DISK] = {"did not answer",
-                       " in time, because messages waited for a disk"},
-    [SIM_VOTE_LATE] = {"did not answer", " before the campaign had ended"},
-    [SIM_VOTE_OVER] = {"granted", ", but after the campaign had ended"},
-    [SIM_VOTE_PENDING] = {"had not answered", " when the run ended"},
+    [SIM_VOTE_DISK] =
+        {"had to answer",
+         ", but they or their answers waited too long for a disk"},
+    [SIM_VOTE_LATE] = {"had to answer",
+                       ", but no answer arrived before the campaign ended"},
+    [SIM_VOTE_OVER] = {"granted", ", but the votes arrived after the campaign"},
+    [SIM_VOTE_PENDING] = {"had to answer",
+                          ", but no answer arrived before the run ended"},
     [SIM_VOTE_SPLIT] = {"refused", " after voting for another node"},
     [SIM_VOTE_STALE] = {"refused", " while keeping a vote of an older term"},
-    [SIM_VOTE_LOG] = {"refused", " while having a more up-to-date log"},
+    [SIM_VOTE_LOG] = {"refused",
+                      " that named a less up-to-date log than the voter's"},
     [SIM_VOTE_LEADER] = {"did not grant", " while still naming a leader"},
     [SIM_VOTE_TERM] = {"refused", " while already in that term or a later one"},
     [SIM_VOTE_REFUSED] = {"refused",
@@ -37,11 +44,6 @@ static const struct {
 static uint64_t count_attempts(const struct sim_node_activity *node)
 {
     return node->campaigns + node->pre_campaigns;
-}
-
-static struct sim_phrase times(uint64_t count)
-{
-    return count == 1 ? sim_phrase("once") : sim_count(count, "time");
 }
 
 /* --- leaders -------------------------------------------------------------- */
@@ -74,7 +76,7 @@ static void say_leaders(struct sim_text *text, const struct why_stall *stall)
     if (resignations.count > 0) {
         why__say(text, "%s stepped down %s without a newer term",
                  sim_rec_nodes(&resignations.nodes).text,
-                 times(resignations.count).text);
+                 why__times(resignations.count).text);
     }
     if (leaderless_us >= sim_length_us(stall->time) / 8 &&
         leaderless_us < sim_length_us(stall->time)) {
@@ -140,7 +142,9 @@ static void say_answers(struct sim_text *text, const struct why_stall *stall,
 {
     struct why_tally outcomes[SIM_VOTE_OUTCOME_COUNT] = {{.count = 0}};
     struct sim_round round = {0};
+    bool has_asked = false;
     while (sim_round_next(stall->rec, stall->time, &round)) {
+        has_asked = has_asked || round.node == candidate;
         if (round.node != candidate || round.won) {
             continue;
         }
@@ -155,9 +159,7 @@ static void say_answers(struct sim_text *text, const struct why_stall *stall,
 
     /* What happened to a tenth of the rounds or fewer is left out. */
     uint64_t attempts = count_attempts(&stall->activity->nodes[candidate]);
-    uint64_t total = 0;
     for (size_t i = 0; i < SIM_VOTE_OUTCOME_COUNT; i++) {
-        total += outcomes[i].count;
         if (outcomes[i].count * 10 > attempts && vote_texts[i].verb != NULL) {
             why__say(text, "%s %s %s of node %" PRIu32 "%s",
                      sim_rec_nodes(&outcomes[i].nodes).text, vote_texts[i].verb,
@@ -165,7 +167,7 @@ static void say_answers(struct sim_text *text, const struct why_stall *stall,
                      vote_texts[i].circumstance);
         }
     }
-    if (total == 0) {
+    if (!has_asked) {
         why__say(text, "node %" PRIu32 " asked no node for its vote",
                  candidate);
     }
@@ -209,11 +211,13 @@ static void say_candidates(struct sim_text *text, const struct why_stall *stall)
     }
     if (losers.count > 0) {
         why__say(text, "%s campaigned %s, and never won",
-                 sim_rec_nodes(&losers.nodes).text, times(losers.count).text);
+                 sim_rec_nodes(&losers.nodes).text,
+                 why__times(losers.count).text);
     }
     if (askers.count > 0) {
         why__say(text, "%s asked for pre-votes %s, and never began a new term",
-                 sim_rec_nodes(&askers.nodes).text, times(askers.count).text);
+                 sim_rec_nodes(&askers.nodes).text,
+                 why__times(askers.count).text);
     }
 }
 
@@ -295,19 +299,22 @@ static void say_passive(struct sim_text *text, const struct why_stall *stall)
 {
     const struct sim_set voters = find_voters(stall);
     struct sim_set passive = {{0}};
+    struct sim_set stuck = {{0}}; /* They were candidates already. */
     struct sim_set timerless = {{0}};
     struct sim_set waiting = {{0}};
     for (uint32_t node = 1; node <= stall->rec->n; node++) {
         const struct sim_node_activity *own = &stall->activity->nodes[node];
         const struct rec_record *r = why__last_of(stall, node);
-        if (r == NULL || count_attempts(own) > 0 ||
+        if (r == NULL || r->view.role == SIM_LEADER ||
+            count_attempts(own) > 0 ||
             !is_campaign_missed(stall, node, &voters)) {
             continue;
         }
-        sim_set_add(&passive, node);
+        sim_set_add(r->view.role == SIM_FOLLOWER ? &passive : &stuck, node);
         if (own->timeouts == 0 && r->kind == REC_STEP &&
             !hears_leader(stall, node) && sim_set_has(&voters, node)) {
-            bool has_timer = r->deadline_us > 0 && r->deadline_us != SIM_NEVER;
+            bool has_timer =
+                r->deadline_us > r->local_us && r->deadline_us != SIM_NEVER;
             sim_set_add(has_timer ? &waiting : &timerless, node);
         }
     }
@@ -316,6 +323,9 @@ static void say_passive(struct sim_text *text, const struct why_stall *stall)
     if (!sim_set_is_empty(&passive)) {
         why__say(text, "%s never campaigned%s", sim_rec_nodes(&passive).text,
                  may_hide_pre_votes(stall) ? " in a new term" : "");
+    }
+    if (!sim_set_is_empty(&stuck)) {
+        why__say(text, "%s did not campaign again", sim_rec_nodes(&stuck).text);
     }
     if (!sim_set_is_empty(&timerless)) {
         why__say(text, "%s had set no timer", sim_rec_nodes(&timerless).text);

@@ -5,6 +5,9 @@
 #include "sim/base/memory.h"
 #include "sim/configuration.h"
 #include "sim/explain/stall_internal.h"
+#include "sim/node.h"
+#include "sim/record/queries.h"
+#include "sim/record/timeline.h"
 
 /* Random payloads make each message a kind of its own, so kinds are limited. */
 #define MAX_KINDS 64u
@@ -48,6 +51,23 @@ static struct sim_pair busiest_pair(const struct why_stall *stall,
     return pair;
 }
 
+/* Returns the node to which the leader was last asked to hand over, if any. */
+static uint32_t transfer_target(const struct why_stall *stall)
+{
+    SIM_REC_FOR_EACH_BACK (at, stall->rec,
+                           stall->activity->nodes[stall->leader].last) {
+        const struct rec_record *r = sim_rec_get(stall->rec, at);
+        if (at < stall->reign->first) {
+            break;
+        }
+        if (r->kind == REC_STEP && r->input == SIM_INPUT_TRANSFER &&
+            r->rare->transfer_to <= stall->rec->n) {
+            return r->rare->transfer_to;
+        }
+    }
+    return SIM_NONE;
+}
+
 struct sim_pair why__pair_in_focus(const struct why_stall *stall)
 {
     const struct rec_message *request = stall->exchange.last;
@@ -61,6 +81,12 @@ struct sim_pair why__pair_in_focus(const struct why_stall *stall)
         return (struct sim_pair){stall->leader,
                                  is_named ? named
                                           : sim_set_next(&laggards, SIM_NONE)};
+    }
+
+    uint32_t target =
+        stall->leader != SIM_NONE ? transfer_target(stall) : SIM_NONE;
+    if (target != SIM_NONE && target != stall->leader) {
+        return (struct sim_pair){stall->leader, target};
     }
 
     uint32_t candidate = why__busiest_candidate(stall, SIM_NONE);

@@ -16,6 +16,7 @@ struct why_stall {
     struct sim_interval time;      /* The time that the sentences are about. */
     struct sim_activity *activity; /* The counts of that time, owned. */
     struct sim_exchange exchange;
+    bool knows_roles; /* The nodes show them, or their messages do. */
     /* The leader of the highest term at the end, or SIM_NONE. */
     uint32_t leader;
     /* The part of `time` since its election, and the counts of that part. They
@@ -40,6 +41,9 @@ void why__say(struct sim_text *text, const char *format, ...)
 struct sim_phrase why__amount(uint64_t count, const char *one,
                               const char *many);
 
+/* Returns "once" or "5 times". */
+struct sim_phrase why__times(uint64_t count);
+
 /* Adds the node and its count, unless that is 0. */
 void why__tally(struct why_tally *tally, uint32_t node, uint64_t count);
 
@@ -55,6 +59,11 @@ void why__say_elections(struct sim_text *text, const struct why_stall *stall);
 void why__say_replication(struct sim_text *text, const struct why_stall *stall);
 void why__say_exchange(struct sim_text *text, const struct why_stall *stall);
 void why__say_steps(struct sim_text *text, const struct why_stall *stall);
+
+/* Notes the last answer of the more frequent kind, if that answer is wrong. */
+void why__note_answer(const struct sim_recorder *rec,
+                      const struct sim_exchange *exchange,
+                      struct sim_stall_summary *summary);
 
 /* Returns the node that has campaigned most often, or SIM_NONE. */
 uint32_t why__busiest_candidate(const struct why_stall *stall, uint32_t except);

@@ -5,7 +5,11 @@
 #include "sim/check/checker.h"
 #include "sim/check/settings.h"
 #include "sim/clients/clients.h"
+#include "sim/clients/waits.h"
+#include "sim/configuration.h"
 #include "sim/explain/stall_internal.h"
+#include "sim/node.h"
+#include "sim/record/timeline.h"
 #include "sim/stall/baseline.h"
 #include "sim/stall/throughput.h"
 

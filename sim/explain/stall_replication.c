@@ -1,10 +1,16 @@
 /* Says what the nodes did with the clients' requests in the time of a symptom,
  * and what passed between the leader and the nodes that did not keep up. */
 #include <inttypes.h>
+#include <string.h>
 
 #include "sim/base/numbers.h"
 #include "sim/configuration.h"
 #include "sim/explain/stall_internal.h"
+#include "sim/model/log_tree.h"
+#include "sim/model/phrases.h"
+#include "sim/node.h"
+#include "sim/record/queries.h"
+#include "sim/record/timeline.h"
 #include "sim/stall/throughput.h"
 #include "sim/world/network.h"
 
@@ -45,12 +51,17 @@ static void say_requests(struct sim_text *text, const struct requests *requests,
     if (sum->asked == 0) {
         return;
     }
-    why__say(text, "%s got %s, %s", sim_rec_nodes(&requests->nodes).text,
-             why__amount(sum->asked, one, many).text,
-             sum->refused > 0 ? sim_phrase("%s and refused %" PRIu64,
-                                           accepted.text, sum->refused)
-                                    .text
-                              : sim_phrase("and %s", accepted.text).text);
+
+    /* A node that does neither may have failed in a way that nothing shows. */
+    struct sim_phrase result = sim_phrase(", and %s", accepted.text);
+    if (sum->refused > 0) {
+        result = sim_phrase(", %s and refused %" PRIu64, accepted.text,
+                            sum->refused);
+    } else if (sum->accepted == 0 && strcmp(verb, "accepted") == 0) {
+        result = sim_phrase("%s", "");
+    }
+    why__say(text, "%s got %s%s", sim_rec_nodes(&requests->nodes).text,
+             why__amount(sum->asked, one, many).text, result.text);
 }
 
 static bool misses_reads(const struct sim_symptom *symptom)
@@ -104,6 +115,35 @@ static void say_clients(struct sim_text *text, const struct why_stall *stall)
                  "requests to transfer leadership", "accepted");
 }
 
+/* Names the oldest read of a stall's first half that a running node still has.
+ */
+static void say_open_read(struct sim_text *text, const struct why_stall *stall)
+{
+    const struct rec_record *oldest = NULL;
+    for (uint32_t node = 1; node <= stall->rec->n; node++) {
+        SIM_REC_FOR_EACH_BACK (at, stall->rec,
+                               stall->activity->nodes[node].last) {
+            const struct rec_record *r = sim_rec_get(stall->rec, at);
+            if (r->kind != REC_STEP) {
+                break;
+            }
+            if (r->input == SIM_INPUT_READ && !r->answered &&
+                (oldest == NULL || r < oldest)) {
+                oldest = r;
+            }
+        }
+    }
+    if (oldest != NULL && oldest->time_us < sim_middle_us(stall->time)) {
+        why__say(text,
+                 "node %" PRIu32
+                 " neither answered nor refused the read of step %" PRIu64
+                 ", which it got at %s as a %s",
+                 (uint32_t)oldest->node, oldest->step,
+                 sim_seconds(oldest->time_us).text,
+                 sim_role_name(oldest->view.role));
+    }
+}
+
 /* --- the leader ----------------------------------------------------------- */
 
 /* Returns the leader's record halfway through its part of the time. What it had
@@ -131,14 +171,16 @@ static void say_growth(struct sim_text *text, const struct why_stall *stall)
     struct sim_phrase commits = sim_phrase(
         "%s %s committed", why__amount(committed, "entry", "entries").text,
         committed > 1 ? "were" : "was");
-    if (stall->traits->hides_log) {
+    if (stall->traits->hides_log || !stall->knows_roles ||
+        (appended.count == 0 && stall->leader == SIM_NONE)) {
         why__say(text, "%s", commits.text);
     } else {
-        why__say(text, "%s appended %s, and %s",
-                 appended.count > 0 ? sim_rec_nodes(&appended.nodes).text
-                                    : "the leader",
-                 why__amount(appended.count, "entry", "entries").text,
-                 commits.text);
+        if (appended.count == 0 && stall->leader != SIM_NONE) {
+            sim_set_add(&appended.nodes, stall->leader);
+        }
+        why__say(
+            text, "%s appended %s, and %s", sim_rec_nodes(&appended.nodes).text,
+            why__amount(appended.count, "entry", "entries").text, commits.text);
     }
 }
 
@@ -194,6 +236,8 @@ struct sim_set why__find_laggards(const struct why_stall *stall)
                                      ? sim_configuration_members(members)
                                      : sim_configuration_of(rec->n).voters;
     const struct rec_record *mark = halfway(stall);
+    const struct sim_epoch *end =
+        sim_timeline_at(&rec->timeline, stall->time.until_us);
     const struct sim_request_activity *reads =
         &stall->reign->nodes[stall->leader].reads;
     bool is_stuck =
@@ -201,8 +245,10 @@ struct sim_set why__find_laggards(const struct why_stall *stall)
         (reads->asked > 1 && reads->accepted == 0);
     for (uint32_t node = 1; node <= rec->n; node++) {
         const struct rec_record *r = why__last_of(stall, node);
-        if (r == NULL || node == stall->leader) {
-            continue;
+        if (r == NULL || node == stall->leader ||
+            (stall->symptom->stalls &&
+             sim_set_has(&end->of[stall->leader].blocked, node))) {
+            continue; /* A stall is never about a node that a fault cuts off. */
         }
         bool is_behind = !sim_log_tree_contains(rec->tree, r->tip, mark->tip) ||
                          r->view.commit_index < mark->view.commit_index ||
@@ -439,9 +485,9 @@ static void say_repetition(struct sim_text *text, const struct why_stall *stall)
                  last->to, sim_phrase_entry(place).text);
     } else if (exchange->is_acknowledged) {
         why__say(text,
-                 "node %" PRIu32 " keeps sending the entries from %" PRIu64
-                 " on, although node %" PRIu32 " has acknowledged them",
-                 last->from, place.index + 1, last->to);
+                 "node %" PRIu32 " accepts the entries from %" PRIu64
+                 " on, and is sent the same ones again",
+                 last->to, place.index + 1);
     } else if (last->message.kind == SIM_MESSAGE_APPEND_REQUEST &&
                exchange->same >= SIM_FEWEST_REPETITIONS && place.index > 0 &&
                exchange->declined > exchange->accepted) {
@@ -520,6 +566,9 @@ void why__say_replication(struct sim_text *text, const struct why_stall *stall)
         return;
     }
 
+    if (stall->symptom->stalls && stall->leader != SIM_NONE) {
+        say_open_read(text, stall);
+    }
     say_growth(text, stall);
     if (stall->leader != SIM_NONE) {
         say_uncommitted(text, stall);

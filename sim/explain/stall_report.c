@@ -1,12 +1,17 @@
 #include <assert.h>
 #include <ctype.h>
 #include <inttypes.h>
+#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 
 #include "sim/base/numbers.h"
+#include "sim/configuration.h"
 #include "sim/explain/stall_internal.h"
 #include "sim/explain/state_table.h"
+#include "sim/node.h"
+#include "sim/record/queries.h"
+#include "sim/record/timeline.h"
 
 /* --- words ---------------------------------------------------------------- */
 
@@ -27,6 +32,11 @@ struct sim_phrase why__amount(uint64_t count, const char *one, const char *many)
     return count == 0
                ? sim_phrase("no %s", one)
                : sim_phrase("%" PRIu64 " %s", count, count == 1 ? one : many);
+}
+
+struct sim_phrase why__times(uint64_t count)
+{
+    return count == 1 ? sim_phrase("once") : sim_count(count, "time");
 }
 
 void why__tally(struct why_tally *tally, uint32_t node, uint64_t count)
@@ -72,6 +82,10 @@ static struct why_stall begin(const struct sim_stall_observer *observer,
                               .symptom = symptom,
                               .time = symptom->time,
                               .exchange = sim_exchange_find(rec, symptom)};
+    stall.knows_roles =
+        !stall.traits->hides_role &&
+        ((observer->cluster->type->shows & SIM_SHOWS_ROLE) != 0 ||
+         !rec->has_opaque_messages || rec->has_readable_messages);
     if (symptom->wait != NULL) {
         stall.time = (struct sim_interval){symptom->wait->from_us,
                                            symptom->wait->until_us};
@@ -102,15 +116,13 @@ static void end(struct why_stall *stall)
 
 /* --- the parts ------------------------------------------------------------ */
 
-/* Says which nodes keep starting, and what each has last warned of. A thread
- * that has died shows in nothing else. */
-static void say_lives(struct sim_text *text, const struct why_stall *stall)
+/* Says what each node has last warned of. A thread that has died shows in
+ * nothing else. */
+static void say_warnings(struct sim_text *text, const struct why_stall *stall)
 {
-    struct why_tally starts = {.count = 0};
     for (uint32_t node = 1; node <= stall->rec->n; node++) {
-        const struct sim_node_activity *own = &stall->activity->nodes[node];
-        why__tally(&starts, node, own->restarts > 1 ? own->restarts : 0);
-        SIM_REC_FOR_EACH_BACK (at, stall->rec, own->last) {
+        SIM_REC_FOR_EACH_BACK (at, stall->rec,
+                               stall->activity->nodes[node].last) {
             const struct rec_record *r = sim_rec_get(stall->rec, at);
             if (r->rare->warning != NULL) {
                 why__say(text, "on node %" PRIu32 ", at %s %s", node,
@@ -121,10 +133,6 @@ static void say_lives(struct sim_text *text, const struct why_stall *stall)
             }
         }
     }
-    if (starts.count > 0) {
-        why__say(text, "%s restarted %" PRIu64 " times",
-                 sim_rec_nodes(&starts.nodes).text, starts.count);
-    }
 }
 
 static void say_activity(struct sim_text *text, const struct why_stall *stall)
@@ -132,8 +140,8 @@ static void say_activity(struct sim_text *text, const struct why_stall *stall)
     if (sim_length_us(stall->time) == 0) {
         return;
     }
-    say_lives(text, stall);
-    if (!stall->traits->hides_role) {
+    say_warnings(text, stall);
+    if (stall->knows_roles) {
         why__say_elections(text, stall);
     }
     why__say_replication(text, stall);
@@ -179,7 +187,7 @@ static void tell(const struct why_stall *stall, char *text, size_t size)
     size_t length = 0;
     for (size_t i = 0; i < lines.size && i < size; i++) {
         bool ends_line = lines.bytes[i] == '\n';
-        text[i] = ends_line ? ' ' : lines.bytes[i];
+        text[i] = (char)(ends_line ? ' ' : lines.bytes[i]);
         length = ends_line ? i : length;
     }
     text[length] = '\0';
@@ -219,6 +227,7 @@ sim_stall_summarize(const struct sim_stall_observer *observer,
         snprintf(summary.exchange, sizeof summary.exchange, "%s %s",
                  sim_message_kind_name(stall.exchange.last->message.kind),
                  outcome_of(&stall.exchange));
+        why__note_answer(stall.rec, &stall.exchange, &summary);
     }
     end(&stall);
     return summary;

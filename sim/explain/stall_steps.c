@@ -5,8 +5,10 @@
 #include <inttypes.h>
 
 #include "sim/base/memory.h"
+#include "sim/configuration.h"
 #include "sim/explain/internal.h"
 #include "sim/explain/stall_internal.h"
+#include "sim/model/log_tree.h"
 
 /* Those of the cluster, and those of one node. */
 #define MAX_STEPS (4u + 3u)

@@ -6,7 +6,9 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
+#include "sim/configuration.h"
 #include "sim/model/log_tree.h"
+#include "sim/model/phrases.h"
 #include "sim/node.h"
 #include "sim/record/phrases.h"
 #include "sim/record/queries.h"
@@ -18,6 +20,9 @@
 
 /* So many different snapshots are named without --all. */
 #define DEFAULT_SNAPSHOTS 3u
+
+/* With more nodes, equal rows are joined without --all. */
+#define DEFAULT_ROWS 9u
 
 struct node_state {
     bool is_up;
@@ -42,6 +47,7 @@ struct table {
     int term_width, commit_width;
     struct column *columns;
     size_t n_columns, capacity;
+    bool joins_rows; /* Equal rows of consecutive nodes are shown once. */
     bool has_ranges; /* A column may have more than one index. */
 };
 
@@ -249,6 +255,38 @@ static void add_indexes(struct sim_text *text, const struct table *table,
     end_line(text);
 }
 
+/* Returns the node's row without its number, to be freed. */
+static char *row_of(const struct table *table, const struct block *block,
+                    uint32_t id)
+{
+    struct sim_text row = {0};
+    if (block->has_state) {
+        add_node(&row, table, &table->nodes[id]);
+    }
+    sim_text_add(&row, "%7s", table->n_columns > 0 ? "|" : "");
+    for (size_t i = block->first; i < block->end; i++) {
+        const struct column *column = &table->columns[i];
+        sim_text_add(&row, " %*s", column->width,
+                     cell(table, id, column->first).text);
+    }
+    return row.bytes;
+}
+
+/* Returns the last of the consecutive nodes from `id` on that have this row. */
+static uint32_t last_like(const struct table *table, const struct block *block,
+                          uint32_t id, const char *row)
+{
+    for (; id < table->n_nodes; id++) {
+        char *next = row_of(table, block, id + 1);
+        bool is_same = strcmp(next, row) == 0;
+        free(next);
+        if (!is_same) {
+            break;
+        }
+    }
+    return id;
+}
+
 static void add_block(struct sim_text *text, const struct table *table,
                       const struct block *block)
 {
@@ -262,17 +300,18 @@ static void add_block(struct sim_text *text, const struct table *table,
     }
 
     for (uint32_t id = 1; id <= table->n_nodes; id++) {
-        sim_text_add(text, "%4" PRIu32, id);
-        if (block->has_state) {
-            add_node(text, table, &table->nodes[id]);
-        }
-        sim_text_add(text, "%7s", table->n_columns > 0 ? "|" : "");
-        for (size_t i = block->first; i < block->end; i++) {
-            const struct column *column = &table->columns[i];
-            sim_text_add(text, " %*s", column->width,
-                         cell(table, id, column->first).text);
-        }
+        char *row = row_of(table, block, id);
+        uint32_t last =
+            table->joins_rows ? last_like(table, block, id, row) : id;
+        sim_text_add(text, "%4" PRIu32 "%s", id, row);
         end_line(text);
+        if (last > id + 1) {
+            sim_text_add(
+                text, "      The nodes up to %" PRIu32 " have the same row.\n",
+                last);
+            id = last;
+        }
+        free(row);
     }
     sim_text_put(text, "\n");
 }
@@ -427,6 +466,7 @@ void sim_why_add_state_table(struct sim_text *text,
     struct table table = {.tree = rec->tree,
                           .machine = &rec->machines[1],
                           .n_nodes = rec->n,
+                          .joins_rows = !all && rec->n > DEFAULT_ROWS,
                           .term_width = (int)strlen("term"),
                           .commit_width = (int)strlen("commit")};
     uint64_t last_index = 0;

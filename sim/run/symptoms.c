@@ -49,7 +49,6 @@ simulation__symptom_of_fault(const struct sim_simulation *simulation,
     if (since_us < simulation->scenario->duration_us) {
         symptom.kind = symptom_of_event(&step->trigger);
         symptom.time.from_us = since_us;
-        symptom.count = step->trigger.index;
         symptom.node = step->trigger.node;
         symptom.trigger = &step->trigger;
     } else if (sim_action_effect(&step->action) == SIM_EFFECT_MEMBERS &&

@@ -44,7 +44,9 @@ static void count_input(struct sim_node_activity *node,
     } else if (r->input == SIM_INPUT_TRANSFER) {
         count_request(&node->transfers, r);
     } else if (is_command && takes_commands) {
-        count_request(&node->commands, r);
+        node->commands.asked++;
+        node->commands.accepted += r->accepted && r->accepted_index > 0;
+        node->commands.refused += r->rejected;
     }
 }
 
@@ -55,18 +57,17 @@ static void count_step(struct sim_activity *activity,
     struct sim_node_activity *node = &activity->nodes[r->node];
     const struct sim_view before = sim_rec_view_before(rec, record);
     const struct sim_hard_state hard = r->view.hard_state;
+    const struct sim_traits *traits = &rec->machines[r->node].traits;
     bool is_same_term = hard.term == before.hard_state.term;
     bool led = before.role == SIM_LEADER;
     bool leads = r->view.role == SIM_LEADER;
 
-    count_input(node, r, led || rec->machines[r->node].traits.hides_role);
+    count_input(node, r, led || traits->hides_role || traits->serves_writes);
     node->campaigns += sim_campaign_begins(rec, record);
     node->pre_campaigns +=
         sim_rec_first_sent(rec, record, SIM_MESSAGE_PRE_VOTE_REQUEST) != NULL;
     node->wins += leads && !(led && is_same_term);
     node->resignations += led && !leads && is_same_term;
-    node->log_changes += r->tip != sim_rec_tip_before(rec, record);
-    node->snapshots += r->rare->restored.index > before.last_applied;
     if (leads && r->view.last.index > before.last.index) {
         node->appended += r->view.last.index - before.last.index;
     }
@@ -138,8 +139,7 @@ struct sim_activity *sim_activity_new(const struct sim_recorder *rec,
 
     for (uint32_t at = activity->first; at < activity->end; at++) {
         const struct rec_record *r = sim_rec_get(rec, at);
-        activity->nodes[r->node].restarts +=
-            r->kind == REC_START && r->before != REC_NONE;
+        activity->nodes[r->node].crashes += r->kind == REC_CRASH;
         if (r->kind == REC_STEP) {
             count_step(activity, rec, at);
         }

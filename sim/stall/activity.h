@@ -13,16 +13,16 @@ struct sim_request_activity {
 };
 
 struct sim_node_activity {
-    uint32_t last; /* Its last record by the interval's end, or REC_NONE. */
-    uint64_t restarts, timeouts;
+    uint32_t last;     /* Its last record by the interval's end, or REC_NONE. */
+    uint64_t crashes;  /* Clean stops and exits count too. */
+    uint64_t timeouts; /* Steps in which its timer expired. */
     uint64_t campaigns, wins; /* Terms in which it became candidate; leader. */
     uint64_t pre_campaigns;   /* Steps in which it asked for pre-votes. */
     uint64_t resignations;    /* It stopped leading without a newer term. */
-    uint64_t log_changes;     /* Steps in which its log changed. */
-    uint64_t snapshots;       /* Snapshots that it restored. */
     uint64_t appended;        /* Entries that it appended as leader. */
-    /* A command counts only if the node led or hides its role. A read is
-     * `accepted` once it is answered. */
+    /* A command counts only if the node led, hides its role or has a service of
+     * its own. It is `accepted` only with a log index, and a read once it is
+     * answered. */
     struct sim_request_activity commands, reads, changes, transfers;
     uint64_t writes_served; /* Writes that its own service answered with OK. */
 };

@@ -37,6 +37,7 @@ struct series {
     uint64_t count, accepted, declined; /* requests; answers yes; answers no */
     uint64_t same;   /* the latest requests in a row with the same log index */
     uint64_t offset; /* the highest byte offset of a snapshot chunk */
+    const struct rec_message *latest[2]; /* the latest answer no, and yes */
 };
 
 /* The series of requests that one node received, by sender and purpose. */
@@ -113,6 +114,7 @@ static void count_response(struct receiver *receiver,
             is_response(receiver, series, sent)) {
             series->accepted += sent->message.granted ? 1 : 0;
             series->declined += sent->message.granted ? 0 : 1;
+            series->latest[sent->message.granted] = sent;
         }
     }
 }
@@ -287,6 +289,7 @@ struct sim_exchange sim_exchange_find(const struct sim_recorder *rec,
         .same = series.same,
         .accepted = series.accepted,
         .declined = series.declined,
+        .latest = {series.latest[false], series.latest[true]},
         .is_snapshot_needed =
             series.purpose == FOR_SNAPSHOT && needs_snapshot(rec, series.last),
         .is_acknowledged = repeats_acknowledged(rec, &series),

@@ -14,11 +14,12 @@ struct sim_exchange {
         *last;      /* The latest request; NULL: none repeats. */
     uint64_t count; /* The requests that arrived. */
     uint64_t same;  /* The latest of them in a row with the same log index. */
-    uint64_t accepted, declined; /* The answers yes and no. */
+    uint64_t accepted, declined;         /* The answers yes and no. */
+    const struct rec_message *latest[2]; /* The latest answer no, and yes. */
     /* It is a snapshot, and its receiver has neither committed nor stored the
      * entry at which that ends. */
     bool is_snapshot_needed;
-    /* It has entries that its sender knows the receiver to have. */
+    /* It has entries that the receiver has, and has accepted before. */
     bool is_acknowledged;
 };
 

@@ -254,7 +254,6 @@ static struct sim_round round_of(const struct sim_recorder *rec,
         .record = record,
         .node = first->from,
         .pre = first->message.kind == SIM_MESSAGE_PRE_VOTE_REQUEST,
-        .term = first->message.term,
     };
     find_end(rec, &round);
     count_votes(rec, &round);

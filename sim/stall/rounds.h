@@ -35,7 +35,6 @@ struct sim_round {
     uint32_t record; /* The record of the step that asks for the votes. */
     uint32_t node;   /* The candidate. */
     bool pre;        /* It asks for pre-votes. */
-    uint64_t term;   /* The term that its requests name. */
     uint32_t end;    /* The record that ends it, or the number of records. */
     uint64_t end_us; /* The virtual instant at which it ends. */
     bool won;        /* The candidate won the round. */

@@ -2,6 +2,7 @@
 
 #include "sim/base/numbers.h"
 #include "sim/configuration.h"
+#include "sim/record/timeline.h"
 
 static void count_message(struct sim_traffic_counts *counts,
                           const struct rec_message *sent)
@@ -107,13 +108,12 @@ static void measure_client_waits(const struct sim_recorder *rec,
 {
     for (size_t i = 0; i < rec->n_operations; i++) {
         const struct rec_operation *operation = &rec->operations[i];
-        bool ended = operation->text != SIZE_MAX &&
-                     operation->answered_us < time.until_us;
-        uint64_t from_us = sim_max(operation->called_us, time.from_us);
-        uint64_t until_us = ended ? operation->answered_us : time.until_us;
-        if (until_us > from_us) {
+        if (operation->text != SIZE_MAX && operation->node != SIM_NONE &&
+            operation->called_us >= time.from_us &&
+            operation->answered_us < time.until_us) {
             throughput->operations++;
-            throughput->waited_us += until_us - from_us;
+            throughput->waited_us +=
+                operation->answered_us - operation->called_us;
             if (operation->client >= throughput->n_clients) {
                 throughput->n_clients = operation->client + 1;
             }

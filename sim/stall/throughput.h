@@ -9,8 +9,8 @@ struct sim_throughput {
     uint64_t commits; /* The entries that were committed. */
     uint64_t commands_put_off, reads_put_off; /* By a leader that was busy. */
     uint64_t commit_us;  /* From append to commit, on average. */
-    uint32_t n_clients;  /* The highest client number that waited, plus 1. */
-    uint64_t operations; /* The operations that clients waited for. */
+    uint32_t n_clients;  /* The highest client number with one, plus 1. */
+    uint64_t operations; /* Those that were begun and answered in that time. */
     uint64_t waited_us;  /* The sum of those waits. */
 };
 

@@ -382,11 +382,17 @@ A follower that does not save its entries has its line.
   my_raft.c, in is_majority
   line: return count > 0;
 
-## A stall says which request is rejected, and that is a part of its identity (all)
+## A stall shows where its request is rejected, and that is no part of its identity (all)
 
   $ tick 's/bool yes = m->term == raft->term/bool yes = m->term < raft->term/' && build -g tick_*.c
   $ raftsim explain test/leader-down --portable --node ./my.so | unwrap | pick -o 'although its term and log were recent enough' | uniq
   although its term and log were recent enough
+  $ guilty test/leader-down
+  rejects a request that Figure 2 of the paper accepts.
+  tick_raft.c, in answer
+  line: raft->calls.send(
+  called from tick_raft.c, in take_ask
+  called from tick_raft.c, in tick_receive
   $ verdict --json a.json >out; pick -o '"identity": *\{[^}]*\}' <a.json | sort -u
   "identity":{"stall":"no_leader","exchange":"vote_request rejected"}
 
@@ -394,7 +400,7 @@ A follower that does not save its entries has its line.
 
   $ stall() {
   >   build -g my_*.c && raftsim explain s.json --node ./my.so | unwrap |
-  >     pick -o 'Node 1 keeps sending the entries|which it does not have|in on_[a-z_]*' | uniq
+  >     pick -o 'is sent the same ones again|which it does not have|but does not act on it|in on_[a-z_]*' | uniq
   > }
   $ scenario '"faults": [{"at": "0s", "expire_timer": 1}], "workload": {"clients": 8, "rate": "500/s", "sessions": false},
   >   "expect": {"progress_within": "3s"}' >s.json
@@ -402,9 +408,15 @@ A follower that does not save its entries has its line.
 A leader never advances its next index, or it names a wrong term for the entry before it.
 
   $ example '/server->next_index = max/d' && stall
-  Node 1 keeps sending the entries
+  is sent the same ones again
   $ example 's/\.log_term = raft->log.before..term/& * 2/' && stall
   which it does not have
+
+A follower that does not take the commit index is at fault itself.
+
+  $ example '/raft->commit_index = max(raft->commit_index, committed)/d' && stall
+  but does not act on it
+  in on_append
 
 ## A library in C++ that queues its messages, in a shared object of its own (all)
 

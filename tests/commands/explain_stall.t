@@ -21,7 +21,7 @@ Each request for a vote restarts the timer of its receiver. Node 3 is behind, an
   no node, link or disk had a fault
   Nodes 1 and 2 never campaigned.
   Node 3 campaigned N times, and never won.
-  Nodes 1 and 2 refused N requests of node 3 while having a more up-to-date log.
+  Nodes 1 and 2 refused N requests of node 3 that named a less up-to-date log than the voter's.
   3 -> 1, N times: vote_request
   1 -> 3, N times: vote_response
   $ pick '^[123] (follower|candidate)' <out | cut -d ' ' -f 1,2
@@ -57,9 +57,16 @@ The screen of `run` and the released fields of JSON have the faults and the coun
   $ scenario '"nodes": 45, "duration": "200ms", "faults": [{"at": "0s", "expire_timer": 1}], "workload": {"clients": 0},
   >   "expect": {"progress_within": "400ms"}' | sed 's/"duration": "1s", //' >s.json
   $ raftsim explain s.json --node ./my.so >out; fits out
-  $ pick -o '^--all shows|^What the nodes did|^Nodes 2 to 45|^To see' <out
-  What the nodes did
+  $ pick -o '^The nodes up to 45 have the same row|^Nodes 2 to 45' <out
+  The nodes up to 45 have the same row
   Nodes 2 to 45
+
+If no two rows are the same, the longest part is cut.
+
+  $ terms=$(for node in $(seq 45); do printf '{"node": %d, "term": %d},' $node $node; done)
+  $ raftsim explain s.json --set "initial=[${terms%,}]" --set network.drop=100% >out; fits out
+  $ pick -o '^--all shows|^What the nodes did|^To see' <out
+  What the nodes did
   --all shows
   To see
   $ raftsim explain s.json --node ./my.so --all | pick -o '^45 follower|did not fit|^time, s'
@@ -100,3 +107,29 @@ A leader that has removed itself does not campaign, although the others need its
   [1]
   $ raftsim explain s.json --node threaded.py --all | pick -o 'The threads at the end'
   The threads at the end
+
+## A vote that is sent after its sync is no reason to cite the rule on timers (all)
+
+  $ scenario '"workload": {"rate": "20/s"}, "network": {"messages": [{"kind": "append_response", "lost": true}]},
+  >   "expect": {"progress_within": "1s"}' >s.json
+  $ raftsim explain s.json --node "python3 -S ../tests/nodes/complete.py" >out
+  $ pick -o 'The network lost every append_response|Guilty step|The rule' <out
+  The network lost every append_response
+
+A node that hides its log or its role is not said to lack entries or campaigns.
+
+  $ for variant in no-log "no-role opaque"; do
+  >   raftsim explain s.json --set network.messages=[] --set network.drop=70% --node "python3 -S ../tests/nodes/complete.py $variant" | unwrap
+  > done | pick -o 'an empty log|1 of 3 voters|1, 2 and 3 never campaigned|The network lost'
+  The network lost
+  The network lost
+
+## Faults that take no time are faults too
+
+  $ missed() { scenario "$1"', "expect": {"commits_at_least": 9999}' | raftsim run - --details | counted "$2"; }
+  $ missed '"faults": [{"at": "500ms", "restart": [1, 2, 3]}]' 'had a fault|Nodes 1, 2 and 3 went down 3 times'
+  Nodes 1, 2 and 3 went down 3 times
+  [1]
+  $ missed '"faults": [{"at": "500ms", "clock": {"nodes": 2, "jump": "2s"}}]' 'had a fault|the last one struck at [0-9.]+ s: clock'
+  the last one struck at N s: clock
+  [1]

@@ -90,7 +90,6 @@ One step of a run: its number in the trace, and the state that `explain --step` 
      2  ?                ?    ?      ?
      3  down             ?    ?      ?
   
-  This is the state after the step.
   These nodes hide their logs.
   ?: The node does not show this.
 
@@ -114,7 +113,6 @@ This follower does not compare the term of the previous entry.
      1  leader           3    1      0      |  2 *3
      2  follower         3    1      0      |  1 *3
   
-  This is the state after the step.
   A log shows the term of each entry.
   State that the nodes do not show is inferred from their outputs, and may lag.
   *: Another log has the same term here, but differs in or before this entry.

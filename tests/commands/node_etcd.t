@@ -40,8 +40,8 @@ is held against it. What it does wrong is.
   at once, though no majority has answered
   [1]
   $ raftsim explain ../scenarios/etcd/removed-leader-votes.json --node etcd |
-  > unwrap | pick -o '1 of 2 voters; these are the members' | uniq
-  1 of 2 voters; these are the members
+  > unwrap | pick -o 'For node [^.]*is uncommitted'
+  For node 2, the members are 1, 2; entry 1165 is uncommitted
 
 ## What Go reserves does not count against the limit on memory (all)
 
@@ -61,8 +61,10 @@ See scenarios/etcd/README.md.
 
   $ needs_etcd
   $ grep -qs 'Version *= "3\.4\.' /usr/share/gocode/src/go.etcd.io/etcd/version/version.go || exit 80
-  $ run etcd/snapshot-ignored --details | unwrap | pick -o '2 answers, but its log ends .{1,150} up to entry [0-9]+' | uniq
-  2 answers, but its log ends with entry 61 of term 2, and has not changed since 0.496687 s; leader 1 began to send node 2 a snapshot up to entry 119
+  $ run etcd/snapshot-ignored --details | unwrap | pick -o 'As leader, node 1 sent [^.]* to node 2|Node 2 [^.]*(snapshot|accepted)[^.]*' | uniq
+  As leader, node 1 sent 223 heartbeats, 13 snapshot requests and no entries to node 2
+  Node 2 accepted 236 and rejected none, and acknowledged up to entry 61
+  Node 2 needs the snapshot up to entry 119 of term 2, and has not installed it
   $ run etcd/dies/snapshot-unfinished | pick -o 'panic: unexpected error getting unapplied entries' | uniq
   panic: unexpected error getting unapplied entries
   [3]

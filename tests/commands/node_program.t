@@ -266,8 +266,8 @@ If it ends at some time of its own, that is what is wrong with it.
   deadline_us is 50000, now_us is 202984. A deadline is a time of the node's clock in microseconds, not a duration
   [3]
   $ sed 's/self.answer\["deadline_us"\] =/_ =/' $template >never.py
-  $ run x.json --node "$(interpreter) never.py" | unwrap | pick -o 'no node ever set[^.]*' | uniq
-  no node ever set a deadline (deadline_us), so no timer could expire
+  $ run x.json --node "$(interpreter) never.py" | unwrap | pick -o 'Nodes [^.]* had set no timer' | uniq
+  Nodes 1, 2 and 3 had set no timer
   [1]
 
 ## Crashes are told apart, and can be waived (all)
@@ -391,7 +391,7 @@ and a leader follows a later term.
   1 timer: too few votes
   1 timer
   [1]
-  $ raftsim explain x.json --node 'sh late.sh' | unwrap | pick -o 'steps down as leader of term 1:?'
+  $ raftsim explain x.json --node 'sh late.sh' --all | unwrap | pick -o 'steps down as leader of term 1:?'
   steps down as leader of term 1
 
 ## Many messages are no storm if commands cause them (all)

@@ -185,20 +185,19 @@ A vote that is cleared for a new term is none of these, nor is one that only a l
 
 Node 3 campaigns on, and shows each new term a step before its role.
 
-  $ raftsim explain --node threaded.py quiet.json 2>/dev/null | tr -s ' \n' ' ' | grep -o 'campaigns began\|no node campaigned'
-  campaigns began
+  $ raftsim explain --node threaded.py quiet.json 2>/dev/null | tr -s ' \n' ' ' | grep -o 'Node 3 campaigned\|3 never campaigned'
+  Node 3 campaigned
 
 ## A stall shows the exception that a thread keeps catching (all)
 
   $ raft 's/json.loads(self.file.readline())/json.loads(self.file.readline()[1:])/'; quiet
-  $ found quiet.json | sed -n '1,7p'
+  $ found quiet.json
     The threads at the end
       On nodes 1, 2, 3, a thread keeps catching JSONDecodeError: Extra data: line
       1 column 7 (char 6):
         threaded_raft.py:N, in Connection.call
         > return json.loads(self.file.readline()[1:])
         called from threaded_raft.py:N, in Raft.ask_for_vote
-      On nodes 1, 2, 3, a thread waits in accept():
 
 ## Errors of the network are no suspects, because a node is down (all)
 
@@ -216,7 +215,7 @@ Node 3 campaigns on, and shows each new term a step before its role.
   $ raft 's/^import json/import asyncio, json/
   > s/^    def serve(self):/    async def idle(self):\n        await asyncio.Event().wait()\n\n&\n        threading.Thread(target=asyncio.run, args=(self.idle(),)).start()/
   > s/^        self.votes.add(voter)/        pass/'; quiet
-  $ found quiet.json | grep -A2 awaits
+  $ found quiet.json --all | grep -A2 awaits
       On nodes 1, 2, 3, a thread awaits Event.wait():
         threaded_raft.py:N, in Raft.idle
         > await asyncio.Event().wait()

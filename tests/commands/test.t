@@ -226,7 +226,7 @@ This Raft declares transfers, and refuses each.
 The report's stall is repeated without its explanation, once as it is and once as another kind.
 
   $ check --node $variants/leader-ignores-higher-terms.so --runs 150 --no-shrink --stop-after 1 --json one.json |
-  >     pick '^The failure of'
+  >     pick '^The majority'
   The majority stalls while a minority is faulty
   [1]
   $ $python -c 'import json; report = json.load(open("one.json")); stall = report["findings"][0]

@@ -191,9 +191,9 @@ The distant node comes to lead after the end, so its links heal. This Raft never
   $ scenario '"duration": "300ms", "workload": {"clients": 0}, "expect": {"despite_faults": true, "progress_within": "300ms"},
   >   "faults": [{"at": "0s", "expire_timer": 2}, {"at": "290ms", "expire_timer": 1},
   >     {"at": "100ms", "link": {"from": 1, "to": "rest", "both_ways": true, "delay": "20ms"}}]' >heals.json
-  $ raftsim explain heals.json --node "$python threaded.py" | unwrap | pick -o 'everything heals|after 0.600000 s|a fault delays'
-  everything heals
+  $ raftsim explain heals.json --node "$python threaded.py" | unwrap | pick -o 'no node, link or disk had a fault|after 0.600000 s|a fault delay'
   after 0.600000 s
+  no node, link or disk had a fault
 
 ## The end waits for a fault that waits for a leader (all)
 

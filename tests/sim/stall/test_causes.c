@@ -18,8 +18,8 @@ Test(missed_causes, a_node_without_pre_vote_ends_a_reign)
                  "{'from': [1, 2], 'to': 3}, 'for': '5s'}], 'expect': "
                  "{'elections_at_most': 1}",
          .says = {"From # s to # s, no message passed from 1, 2 to 3",
-                  "Without \"pre_vote\", each campaign of nodes 1 and 3 begins "
-                  "a new term",
+                  "Without \"pre_vote\"",
+                  "each campaign of nodes 1 and 3 begins a new term",
                   "Node 1 has led term # since # s", "Node 1 won 2 elections",
                   "Node 3 campaigned # times, and never won"},
          .lines = {"cut: 1->3, 2->3"}},
@@ -28,8 +28,8 @@ Test(missed_causes, a_node_without_pre_vote_ends_a_reign)
                  "'expire_timer': 1}, {'at': '3s', 'cut': {'from': [1, 2], "
                  "'to': 3}, 'for': '5s'}], 'expect': {'leader': 1}",
          .says = {"From # s to # s, no message passed from 1, 2 to 3",
-                  "Without \"pre_vote\", each campaign of nodes 1, 2 and 3 "
-                  "begins a new term",
+                  "Without \"pre_vote\"",
+                  "each campaign of nodes 1, 2 and 3 begins a new term",
                   "Node 2 has led term # since # s",
                   "Nodes 1 and 2 won 2 elections",
                   "Node 3 campaigned # times, and never won"},
@@ -46,8 +46,8 @@ Test(missed_causes, what_is_too_slow_is_reported_with_its_metrics)
          .says = {"A message took # s on average",
                   "The shortest \"election_timeout\" is 150ms",
                   "Nodes 1, 2 and 3 campaigned # times, and never won",
-                  "Nodes 2 and 3 did not answer # requests of node 1 before "
-                  "the campaign had ended",
+                  "Nodes 2 and 3 had to answer # requests of node 1, but no "
+                  "answer arrived before the campaign ended",
                   "Nodes 2 and 3 refused # requests of node 1 after voting for "
                   "another node"}},
         {.body =
@@ -360,7 +360,7 @@ Test(missed_causes, a_stall_is_named_by_the_exchange_that_repeats)
                  "{'messages': [{'from': 3, 'number': [9, 1000000], 'lost': "
                  "true}]}, 'nemeses': [{'every': '50ms', 'crash': 3, 'for': "
                  "'30ms', 'from': '500ms'}]",
-         .says = {"The clock of node 2 ran 9% too fast",
+         .says = {"The clock of node 2 ran up to 9% too fast",
                   "# of # messages from node 3 to node 1 did not arrive",
                   "The last # of these requests to node 3 all follow entry # "
                   "of term 1, which it does not have"},
@@ -396,7 +396,7 @@ Test(missed_causes, a_leader_that_is_idle_or_waits_is_reported)
                  "1}}, 'faults': [{'at': '0s', 'expire_timer': 1}], 'expect': "
                  "{'during': [{'from': '200ms', 'commits_at_least': 50}]}",
          .says = {"No command reached a leader",
-                  "The leader appended no entry, and no entry was committed"}},
+                  "Node 1 appended no entry, and no entry was committed"}},
         {.body = "'duration': '500ms', 'raft': {'check_quorum': false}, "
                  "'faults': [{'at': '0s', 'expire_timer': 1}, {'at': '100ms', "
                  "'cut': {'from': [2, 3], 'to': 1}}], 'expect': {'during': "
@@ -531,8 +531,8 @@ Test(missed_causes, an_accepted_request_that_repeats_names_the_side_at_fault)
                   "entries to node 3",
                   "Node 3 accepted # and rejected none, and acknowledged up to "
                   "entry #",
-                  "Node 1 keeps sending the entries from 1 on, although node 3 "
-                  "has acknowledged them"}},
+                  "Node 3 accepts the entries from 1 on, and is sent the same "
+                  "ones again"}},
         {.body = "'duration': '900ms', 'snapshots': {'every': 5, 'keep': 0}, "
                  "'raft': {'max_bytes_per_message': 64}, 'faults': [{'at': "
                  "'0s', 'expire_timer': 1}, {'at': '100ms', 'isolate': 3, "

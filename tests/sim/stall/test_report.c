@@ -7,9 +7,15 @@
 #include <string.h>
 
 #include "sim/base/text.h"
+#include "sim/configuration.h"
+#include "sim/explain/stall_report.h"
 #include "sim/record/phrases.h"
+#include "sim/record/queries.h"
+#include "sim/record/timeline.h"
 #include "sim/run/records.h"
 #include "sim/run/symptoms.h"
+#include "sim/scenario/scenario.h"
+#include "sim/simulation.h"
 #include "tests/support/broken_node.h"
 #include "tests/support/effort.h"
 #include "tests/support/sim_harness.h"

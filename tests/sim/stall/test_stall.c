@@ -8,6 +8,7 @@
 
 #include "sim/base/text.h"
 #include "sim/clients/waits.h"
+#include "sim/explain/stall_report.h"
 #include "sim/record/queries.h"
 #include "sim/record/timeline.h"
 #include "sim/run/internal.h"

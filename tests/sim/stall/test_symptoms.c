@@ -62,12 +62,13 @@ Test(missed, a_leader_waits_in_vain)
                  "[{'at': '2s', 'cut': {'from': 'rest', 'to': 'leader'}, "
                  "'for': '3s'}], 'expect': {'during': [{'from': '2s', 'until': "
                  "'4s', 'elections_at_least': 1}]}",
-         .says = {"From # s to # s, no message passed from 2, 3 to 1",
-                  "Without \"check_quorum\", node 1 goes on leading even if it "
-                  "does not hear from a majority",
-                  "Nodes 2 and 3 never campaigned",
-                  "Node 1 appended # entries, and no entry was committed",
-                  "Node 1 got no acknowledgement of entry # of term 1"},
+         .says =
+             {"From # s to # s, no message passed from 2, 3 to 1",
+              "Without \"check_quorum\"",
+              "node 1 goes on leading even if it does not hear from a majority",
+              "Nodes 2 and 3 never campaigned",
+              "Node 1 appended # entries, and no entry was committed",
+              "Node 1 got no acknowledgement of entry # of term 1"},
          .lines = {"becomes leader of term 1", "cut: "}},
         {.body = "'duration': '5s', 'workload': {'clients': 1, 'rate': "
                  "'60/s'}, 'expect': {'commits_at_least': 400}",
@@ -165,8 +166,8 @@ Test(missed, voters_ignore_a_node_that_hears_no_leader)
              {"From # s to # s, no message passed from 1, 2 to 3",
               "Node 2 never campaigned",
               "Node 3 asked for pre-votes # times, and never began a new term",
-              "Nodes 1 and 2 refused # requests of node 3 while having a more "
-              "up-to-date log",
+              "Nodes 1 and 2 refused # requests of node 3 that named a less "
+              "up-to-date log than the voter's",
               "As leader, node 1 sent # heartbeats and # requests with entries "
               "to node 3"}},
     };
@@ -301,10 +302,10 @@ Test(missed, progress)
         {.body = "'duration': '3s', 'disk': {'fsync': '400ms'}, 'expect': "
                  "{'progress_within': '3s'}",
          .says = {"Nodes 1 and 2 campaigned # times, and never won",
-                  "Nodes 2 and 3 did not answer # requests of node 1 in time, "
-                  "because messages waited for a disk",
-                  "Nodes 1 and 3 did not answer # requests of node 2 in time, "
-                  "because messages waited for a disk"}},
+                  "Nodes 2 and 3 had to answer # requests of node 1, but they "
+                  "or their answers waited too long for a disk",
+                  "Nodes 1 and 3 had to answer # requests of node 2, but they "
+                  "or their answers waited too long for a disk"}},
     };
     EXPECT_CASES(cases);
 }
@@ -317,10 +318,10 @@ Test(missed, nothing_is_expected_too_soon)
              "'duration': '250ms', 'network': {'delay': '100ms'}, 'expect': "
              "{'elections_at_least': 1, 'progress_within': 'never'}",
          .says = {"\"election_timeout\" is 150ms to 300ms",
-                  "Nodes 2 and 3 had not answered # requests of node 1 when "
-                  "the run ended",
-                  "Nodes 1 and 3 had not answered # requests of node 2 when "
-                  "the run ended"}},
+                  "Nodes 2 and 3 had to answer # requests of node 1, but no "
+                  "answer arrived before the run ended",
+                  "Nodes 1 and 3 had to answer # requests of node 2, but no "
+                  "answer arrived before the run ended"}},
         {.body =
              "'duration': '4s', 'workload': {'clients': 0}, 'faults': [{'at': "
              "'1s', 'isolate': 'leader'}, {'at': '1.1s', 'propose': {'to': "
@@ -482,7 +483,7 @@ Test(missed, a_leader_has_nothing_to_do)
              {"From # s to # s, the network was split into 1, 2 | 3",
               "Node 1 got # commands, accepted none and refused #",
               "Node 1 got 1 request to transfer leadership, and accepted #",
-              "The leader appended no entry, and no entry was committed",
+              "Node 1 appended no entry, and no entry was committed",
               "As leader, node 1 sent # heartbeats and no entries to node 3"},
          .lines = {"request: transfer 3"}},
         {.body = "'duration': '6s', 'faults': [{'at': '2s', 'cut': {'from': "
@@ -491,7 +492,7 @@ Test(missed, a_leader_has_nothing_to_do)
                  "'commits_at_least': 100}]}",
          .says = {"Node 1 was cut off from clients from # s to # s",
                   "No command reached a leader",
-                  "The leader appended no entry, and no entry was committed"},
+                  "Node 1 appended no entry, and no entry was committed"},
          .lines = {"cut: clients"}},
     };
     EXPECT_CASES(cases);
@@ -654,7 +655,7 @@ Test(missed, a_setting_that_is_in_the_way_is_named)
                  "'clock': {'nodes': 1, 'rate': '-90%'}, 'for': '4s'}], "
                  "'expect': {'during': [{'from': '1s', 'until': '6s', "
                  "'elections_at_most': 0}]}",
-         .says = {"The clock of node 1 ran 90% too slow",
+         .says = {"The clock of node 1 ran up to 90% too slow",
                   "Node 2 has led term 2 since # s",
                   "Node 2 campaigned at # s, # s after the last append_request "
                   "from leader 1"},
@@ -804,7 +805,7 @@ Test(missed, a_slow_way_to_a_node_is_named)
                   "2, 3 to 1",
                   "The network lost every read_request, # in all",
                   "Nodes 1, 2 and 3 got # reads, and answered #",
-                  "The leader appended no entry, and no entry was committed"},
+                  "Node 1 appended no entry, and no entry was committed"},
          .lines = {"link: #% of read_request lost: 2->1, 3->1"}},
         {.body =
              "'duration': '10s', 'workload': {'clients': 1, 'rate': '1/s'}, "
@@ -841,9 +842,8 @@ Test(missed, what_is_under_way_or_switched_off_is_reported)
                  "'for': '1s'}], 'expect': {'leader': 1}",
          .says =
              {"Node 1 was down from # s to # s",
-              "Node 1 has the priority 9, and node 2 has 0, with "
-              "\"priority_takeover\" off",
-              "Node 2 has led term 2 since # s",
+              "Node 1 has the priority 9, and node 2 has 0",
+              "\"priority_takeover\" off", "Node 2 has led term 2 since # s",
               "Nodes 1 and 2 won 2 elections",
               "Node 1 got 1 request to transfer leadership, and accepted #"},
          .lines = {"steps down as leader of term 1"}},
@@ -868,7 +868,7 @@ Test(missed, a_needless_election_and_a_vain_transfer_are_reported)
              "{'delay': {'uniform': ['1ms', '60ms']}}, 'workload': {'rate': "
              "'2/s'}, 'expect': {'elections_at_most': 1}",
          .says = {"A message took # s on average",
-                  "\"heartbeat_interval\" is 140ms, which is over half of the "
+                  "\"heartbeat_interval\" is 140ms",
                   "shortest \"election_timeout\" of nodes 1 and 3",
                   "Node 1 has led term 3 since # s", "Node 1 won 2 elections",
                   "Node 3 campaigned once, and never won"},
@@ -941,9 +941,8 @@ Test(missed, what_is_slow_is_named_though_the_cluster_works)
              "'members': [{'node': 1, 'priority': 9}, 2, 3], 'faults': [{'at': "
              "'0s', 'crash': 1, 'for': '2s'}], 'expect': {'leader': 1}",
          .says = {"Node 1 was down from # s to # s",
-                  "Node 1 has the priority 9, and node 2 has 0, with "
-                  "\"priority_takeover\" off",
-                  "Node 1 never campaigned"},
+                  "Node 1 has the priority 9, and node 2 has 0",
+                  "\"priority_takeover\" off", "Node 1 never campaigned"},
          .lines = {"crash: node 1"}},
     };
     EXPECT_CASES(cases);

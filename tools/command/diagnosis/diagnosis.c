@@ -1,3 +1,4 @@
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -5,6 +6,9 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/internal.h"
 #include "tools/command/load/node.h"
+
+/* A reply may wait for the disk during so many steps of the run. */
+#define ANSWER_DELAY_STEPS 16u
 
 void *diagnosis__new(struct diagnosis_memory *memory, size_t count, size_t size)
 {
@@ -120,12 +124,75 @@ static void trace_mistake(struct diagnosis *diagnosis,
     diagnosis_clear(&found);
 }
 
+/* Returns a stall's blame with the last answer as its suspect. */
+static struct sim_blame blame_answer(struct sim_blame blame)
+{
+    const struct sim_stall_summary *summary = &blame.summary;
+    struct sim_blame answer = {
+        .node = summary->answering_node,
+        .step = summary->answer_step,
+        .changes = {{SIM_STATE_CHANGE_SEND, summary->answer_position}},
+        .n_changes = 1,
+        .change_step = summary->answer_step,
+        .from_step = summary->answer_step > ANSWER_DELAY_STEPS
+                         ? summary->answer_step - ANSWER_DELAY_STEPS
+                         : 1,
+        .until_step = summary->answer_step,
+        .stuck_since_us = blame.stuck_since_us,
+        .summary = *summary};
+    memcpy(answer.trace_from, blame.trace_from, sizeof blame.trace_from);
+    memcpy(answer.doubt, blame.doubt, sizeof blame.doubt);
+    return answer;
+}
+
+/* The answer may follow from an earlier mistake. So it only shows where to
+ * begin, and gives way to a stuck thread. Returns whether the diagnosis is
+ * kept. */
+static bool describe_answer(struct diagnosis *diagnosis, const char *fault)
+{
+    struct diagnosis_statement *statement = &diagnosis->statement;
+    if (statement->location.n_frames == 0 ||
+        (diagnosis->n_threads > 0 && diagnosis->threads->is_suspect)) {
+        return false;
+    }
+
+    char *text = sim_format("In step %" PRIu64 ", node %" PRIu32
+                            " %s. The defect may be "
+                            "elsewhere, but it answers here",
+                            diagnosis->step, diagnosis->node, fault);
+    statement->location.text = diagnosis__copy(&diagnosis->memory, text);
+    statement->kind = SIM_STATE_CHANGE_RESPONSE;
+    diagnosis->led_there = true;
+    diagnosis->n_threads = 0; /* They only wait for work. */
+    free(text);
+    return true;
+}
+
 struct diagnosis diagnosis_make(const struct sim_scenario *scenario,
                                 const struct runner_options *options,
                                 const struct runner_outcome *outcome)
 {
-    struct diagnosis diagnosis = trace_blame(scenario, options, outcome);
-    trace_mistake(&diagnosis, scenario, options, outcome);
+    const struct sim_blame *blame = &outcome->blame;
+    if (blame->led_there || blame->summary.answering_node == SIM_NONE) {
+        struct diagnosis diagnosis = trace_blame(scenario, options, outcome);
+        trace_mistake(&diagnosis, scenario, options, outcome);
+        return diagnosis;
+    }
+
+    struct runner_outcome answered = *outcome;
+    answered.blame = blame_answer(*blame);
+    struct diagnosis diagnosis = trace_blame(scenario, options, &answered);
+    if (describe_answer(&diagnosis, blame->summary.answer_fault)) {
+        return diagnosis;
+    }
+    if (blame->rule != NULL) { /* An unrelated breach has a line of its own. */
+        diagnosis_clear(&diagnosis);
+        return trace_blame(scenario, options, outcome);
+    }
+    diagnosis.node = SIM_NONE;
+    diagnosis.step = 0;
+    diagnosis.statement = (struct diagnosis_statement){.step = 0};
+    diagnosis.hint = NULL;
     return diagnosis;
 }
 

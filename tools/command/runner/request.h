@@ -319,7 +319,7 @@ static const struct option_row run_request_rows[] = {
      .forwarding = FORWARD_TO_WORKERS,
      .commands = "run",
      .help = "With --json: leave out coverage, latencies, the longest wait, "
-             "what was in the way, and the last steps of programs that stall, "
+             "\"in_the_way\", and the last steps of programs that stall, "
              "which makes the runs faster."},
     {.name = "samples",
      OPTION_FIELD(struct run_request, samples),

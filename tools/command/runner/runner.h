@@ -1,7 +1,7 @@
 /* Runs one simulation to its end for the command line: shows progress, handles
  * Ctrl-C, writes the trace, and starts smoke runs, which test a node's adapter
  * without faults. Here, a step is one simulated event. An obstacle is a text on
- * what blocked progress. */
+ * what was seen during a stall or a missed expectation. */
 #ifndef TOOLS_RUNNER_H
 #define TOOLS_RUNNER_H
 

@@ -302,9 +302,10 @@ static void print_code_diagnosis(const struct explanation *explanation,
         diagnosis_print_statement(diagnosis, out);
         diagnosis_print_shared(diagnosis, out);
     }
-    if (diagnosis->n_threads > 0 && (all || diagnosis->threads->is_suspect)) {
+    if (diagnosis->n_threads > 0) {
         print_heading("The threads at the end", out);
-        diagnosis_print_threads(diagnosis, all, out);
+        diagnosis_print_threads(diagnosis, all || !diagnosis->threads->is_stuck,
+                                out);
     }
     if (diagnosis->n_printed > 0 && notes_of_finding(explanation) == NULL) {
         print_heading("The last lines", out);

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/screenful.h"
 #include "tools/command/cli/terminal.h"
@@ -75,8 +76,9 @@ static void print_section(const struct explained_stall *stall,
         }
         break;
     case SOURCE:
-        /* The line of a mere symptom is seldom near the defect. */
-        if (stall->all || !diagnosis_is_symptom(&diagnosis->statement)) {
+        /* Beside a broken rule, the line of a mere symptom only distracts. */
+        if (stall->all || diagnosis->rule == NULL ||
+            !diagnosis_is_symptom(&diagnosis->statement)) {
             diagnosis_print_statement(diagnosis, out);
         }
         diagnosis_print_shared(diagnosis, out);

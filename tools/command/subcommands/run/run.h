@@ -43,7 +43,7 @@ struct run_mode {
     enum {
         RUN_REPEAT_NEVER,
         RUN_REPEAT_ONCE,  /* To check that it is reproducible. */
-        RUN_REPEAT_FULLY, /* Also for what was in the way. */
+        RUN_REPEAT_FULLY, /* Also for what the nodes did. */
     } repeat;
     enum {
         RUN_DIAGNOSE_NOTHING,
