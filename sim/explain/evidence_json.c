@@ -414,13 +414,19 @@ static void show_symptom(const struct sim_recorder *rec,
 static void put_report(const struct sim_stall_report *report,
                        struct sim_json_writer *json)
 {
+    static const char *const names[SIM_STALL_PART_COUNT] = {
+        [SIM_STALL_CONDITIONS] = "conditions",
+        [SIM_STALL_STATE] = "state",
+        [SIM_STALL_ACTIVITY] = "activity",
+        [SIM_STALL_EXCHANGE] = "exchange",
+        [SIM_STALL_STEPS] = "steps"};
     sim_json_open_list(json, "report");
     for (enum sim_stall_part part = 0; part < SIM_STALL_PART_COUNT; part++) {
         if (report->parts[part].size > 0) {
             sim_json_open_object(json, NULL);
             sim_json_put_text(json, "title", sim_stall_part_title(part));
             sim_json_put_text(json, "text", report->parts[part].bytes);
-            sim_json_put_bool(json, "is_table", part == SIM_STALL_STATE);
+            sim_json_put_text(json, "name", names[part]);
             sim_json_close_object(json);
         }
     }

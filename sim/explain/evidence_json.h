@@ -14,7 +14,7 @@
  *            "headline", its "facts" (sim/check/evidence.h), and all "nodes"
  *   failure  "headline" and "facts" of the failed check or the stall, and all
  *            "nodes" at its end. A stall has "from_us" and "until_us",
- *            and the parts of its "report": "title", "text" and "is_table"
+ *            and the parts of its "report": "title", "text" and "name"
  *
  * In a state, "log" and "disk" are numbers of entries. So is the "log" of a
  * message, which is that of its sender. */

@@ -282,9 +282,11 @@ class Causes(unittest.TestCase):
         self.assertEqual(
             list(links), ["1 \u2192 2", "2 \u2192 1", "1 \u2192 3", "3 \u2192 1"]
         )
-        [way] = self.texts(".card .way")
+        _, way = self.texts(".card .way")
         self.assertRegex(way, r"Node 2 accepted none and rejected \d+")
-        self.assertEqual(self.texts("#narrative .sentences"), [])
+        self.assertNotIn(way, self.texts("#narrative p"))
+        self.page.press("v")
+        self.assertIn(way, self.texts("#narrative p"))
 
     def test_a_stall_has_all_parts_of_its_report(self):
         self.open("stall")

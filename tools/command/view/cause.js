@@ -271,11 +271,14 @@ function failureCard(scene, evidence, { step }, width) {
   if (from_us !== undefined && until_us !== undefined) {
     const details = cause === null ? violation?.text : undefined;
     const way = violation ? in_the_way ?? details : unmetOf(explanation)[0]?.in_the_way;
+    const seen = failure.report
+      ?.filter((part) => part.name === "conditions" || part.name === "activity")
+      .map((part) => part.text.trimEnd()) ?? (way ? [way] : []);
     const span = `for ${durationOf(until_us - from_us)}, from ${secondsOf(from_us)}`;
     const hasLogs = cause === null || indexesOf(cause.facts).length === 0;
     return makeCard(
       name, violation ? `${what}; ${span}` : span, headline,
-      way && (cause === null || way.length < 160) ? make("p.way", way) : "",
+      ...seen.map((text) => cause === null || text.length < 160 ? make("p.way.sentences", text) : ""),
       factList(failure.facts), trafficOf(scene.recording, failure.facts, from_us, until_us),
       hasLogs ? logsOf(scene, failure, indexesOf(failure.facts),
         { ...step, node: 0, time_us: until_us - 1 }, width) : "",

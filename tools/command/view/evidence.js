@@ -104,7 +104,7 @@
  * @property {(Finding & {step: Step, line?: number}) | null} cause The step that is blamed for
  *   breaking a rule of Raft, if any. `line` is its position in `steps`.
  * @property {Finding & {from_us?: number, until_us?: number,
- *   report?: {title: string, text: string, is_table: boolean}[]}} failure What the run failed with.
+ *   report?: {name: string, title: string, text: string}[]}} failure What the run failed with.
  *   A stall (a span without progress) has its start and end, and the parts of its report.
  */
 

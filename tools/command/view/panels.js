@@ -106,8 +106,9 @@ export function buildNarrative(scene, choose) {
   }
   add("What was violated", violation?.text);
   const report = scene.evidence?.failure.report ?? [];
-  for (const { title, text, is_table } of report) {
-    parts.push(make("h2", title), make(is_table ? "pre.table" : "p.sentences", text.trimEnd()));
+  for (const { name, title, text } of report) {
+    const tag = name === "state" ? "pre.table" : "p.sentences";
+    parts.push(make("h2", title), make(tag, text.trimEnd()));
   }
   add("The property says", report.length > 0 ? null : property);
   for (const item of unmetOf(explanation)) {
