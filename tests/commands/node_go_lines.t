@@ -153,7 +153,7 @@ A follower keeps entries that conflict with a snapshot. A harmless mutex, which 
 A follower answers a snapshot that it does not install.
 
   $ wrong replication.go 's|^\tif image.Cut > r.settled |\tif image.Cut < r.end() {\n\t\treturn // too early\n\t}\n&|'
-  $ told test/composed --seed 1 --all
+  $ told test/composed --seed 1
   line: return // too early
   line: return true
   $ unwrap <out | pick -o 'matches up to 0|acknowledged up to|does not install a snapshot|has not installed it'

@@ -64,9 +64,8 @@ void diagnosis_print_cause(const struct diagnosis *diagnosis, unsigned indent,
     }
 }
 
-void diagnosis_shorten_source(struct diagnosis *diagnosis)
+static void keep_only_own_line(struct diagnosis_location *location)
 {
-    struct diagnosis_location *location = &diagnosis->statement.location;
     for (size_t i = 0; i < location->n_frames; i++) {
         struct diagnosis_frame *frame = &location->frames[i];
         if (frame->n_source > 0) {
@@ -75,6 +74,13 @@ void diagnosis_shorten_source(struct diagnosis *diagnosis)
             frame->n_source = i == 0 ? 1 : 0;
         }
     }
+}
+
+void diagnosis_shorten_source(struct diagnosis *diagnosis)
+{
+    keep_only_own_line(&diagnosis->statement.location);
+    keep_only_own_line(&diagnosis->statement.decision);
+    keep_only_own_line(&diagnosis->statement.harm);
 }
 
 void diagnosis_print_statement(const struct diagnosis *diagnosis, FILE *out)
