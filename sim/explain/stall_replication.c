@@ -468,10 +468,6 @@ static void say_repetition(struct sim_text *text, const struct why_stall *stall)
 {
     const struct sim_exchange *exchange = &stall->exchange;
     const struct rec_message *last = exchange->last;
-    if (last == NULL) {
-        return;
-    }
-
     struct sim_position place = last->message.place;
     if (exchange->is_snapshot_needed) {
         why__say(text,
@@ -494,7 +490,7 @@ static void say_repetition(struct sim_text *text, const struct why_stall *stall)
         const struct rec_record *receiver =
             sim_rec_get(stall->rec, last->arrived);
         why__say(text,
-                 "the last %" PRIu64 " of these requests to node %" PRIu32
+                 "the last %" PRIu64 " requests to node %" PRIu32
                  " all follow %s, which it %s",
                  exchange->same, last->to, sim_phrase_entry(place).text,
                  sim_rec_has_entry(stall->rec, receiver->tip, place)
@@ -575,11 +571,19 @@ void why__say_replication(struct sim_text *text, const struct why_stall *stall)
     } else if (stall->symptom->stalls) {
         say_silent(text, stall);
     }
+
+    /* A report is cut from its end, so the precise observation comes early. */
+    const struct rec_message *request = stall->exchange.last;
     struct sim_set left = why__find_laggards(stall);
+    if (request != NULL && !sim_set_has(&left, request->to)) {
+        say_repetition(text, stall);
+    }
     while (!sim_set_is_empty(&left)) {
         const struct dialogue dialogue = take_dialogue(stall, &left);
         say_dialogue(text, stall, &dialogue);
+        if (request != NULL && sim_set_has(&dialogue.followers, request->to)) {
+            say_repetition(text, stall);
+        }
     }
-    say_repetition(text, stall);
     say_unapplied(text, stall);
 }

@@ -492,9 +492,9 @@ void sim_why_add_state_table(struct sim_text *text,
         block = block_from(&table, block.end, false);
     } while (block.first < table.n_columns);
 
+    add_members(text, &table); /* These notes are the last to be cut off. */
     add_notes(text, &table);
     add_snapshots(text, &table, all);
-    add_members(text, &table);
     if (first > 0) {
         sim_text_add(text,
                      "The entries before index %" PRIu64

@@ -81,8 +81,8 @@
   >   {"at": "70ms", "expire_timer": 2}, {"at": "150ms", "crash": 2, "for": "10ms"},
   >   {"at": "170ms", "expire_timer": 2}]' >behind.json
   $ raftsim explain behind.json --node stalls.py --json | members clue exchange | sed -E 's/[0-9]+/N/g' |
-  >   pick -o 'The last N of these requests to node N all follow entry N of term N|"exchange".*'
-  The last N of these requests to node N all follow entry N of term N
+  >   pick -o 'The last N requests to node N all follow entry N of term N|"exchange".*'
+  The last N requests to node N all follow entry N of term N
   "exchange":"append_request rejected"
 
 ## A vote that arrives twice is shown twice (all)

@@ -65,6 +65,10 @@ See scenarios/etcd/README.md.
   As leader, node 1 sent 223 heartbeats, 13 snapshot requests and no entries to node 2
   Node 2 accepted 236 and rejected none, and acknowledged up to entry 61
   Node 2 needs the snapshot up to entry 119 of term 2, and has not installed it
+  $ raftsim explain etcd/snapshot-ignored --node etcd | pick -o 'the members are|Node 2 needs the snapshot|that did not fit' | uniq
+  the members are
+  Node 2 needs the snapshot
+  that did not fit
   $ run etcd/dies/snapshot-unfinished | pick -o 'panic: unexpected error getting unapplied entries' | uniq
   panic: unexpected error getting unapplied entries
   [3]

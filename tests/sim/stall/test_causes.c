@@ -362,7 +362,7 @@ Test(missed_causes, a_stall_is_named_by_the_exchange_that_repeats)
                  "'30ms', 'from': '500ms'}]",
          .says = {"The clock of node 2 ran up to 9% too fast",
                   "# of # messages from node 3 to node 1 did not arrive",
-                  "The last # of these requests to node 3 all follow entry # "
+                  "The last # requests to node 3 all follow entry # "
                   "of term 1, which it does not have"},
          .lines = {"is follower of term 1"}},
     };
@@ -588,7 +588,7 @@ Test(missed_causes, an_exchange_is_reported_with_its_requests_and_answers)
                   "and 1 request with entries to node 3",
                   "Node 3 accepted # and rejected #, and acknowledged up to "
                   "entry #",
-                  "The last # of these requests to node 3 all follow entry # "
+                  "The last # requests to node 3 all follow entry # "
                   "of term 1, which it does not have"}},
         {.body = "'duration': '400ms', 'snapshots': {'every': 5}, 'raft': "
                  "{'max_bytes_per_message': 64}, 'network': {'messages': "
@@ -607,7 +607,7 @@ Test(missed_causes, an_exchange_is_reported_with_its_requests_and_answers)
              "'1ms'}], 'expect': {'progress_within': '1s'}",
          .says = {"The network lost # of # messages between nodes",
                   "# of # messages from node 3 to node 1 did not arrive",
-                  "The last # of these requests to node 3 all follow entry # "
+                  "The last # requests to node 3 all follow entry # "
                   "of term 1, which it does not have"}},
     };
     EXPECT_CASES(cases);

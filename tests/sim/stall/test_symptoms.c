@@ -417,7 +417,7 @@ Test(missed, what_slows_commits_is_reported)
                  "'lost_writes': 'all', 'for': '300ms'}]",
          .says = {"Node 1 appended # entries, and no entry was committed",
                   "Nodes 2 and 3 accepted none and rejected #",
-                  "The last # of these requests to node 2 all follow entry # "
+                  "The last # requests to node 2 all follow entry # "
                   "of term 1, which it does not have"},
          .lines = {"lost writes: the disk of node 2", "restart: node 2"}},
     };
