@@ -1,7 +1,7 @@
 /* Says what the nodes did with the clients' requests in the time of a symptom,
  * and what passed between the leader and the nodes that did not keep up. */
 #include <inttypes.h>
-#include <string.h>
+#include <stddef.h>
 
 #include "sim/base/numbers.h"
 #include "sim/configuration.h"
@@ -41,24 +41,26 @@ static struct sim_phrase number_or_none(uint64_t count)
     return count == 0 ? sim_phrase("none") : sim_phrase("%" PRIu64, count);
 }
 
-/* `verb` says what a node does with a request that it accepts. */
+/* `verb` says how a node completes such a request. It is NULL if raftsim only
+ * sees that the node accepts it. */
 static void say_requests(struct sim_text *text, const struct requests *requests,
                          const char *one, const char *many, const char *verb)
 {
     const struct sim_request_activity *sum = &requests->sum;
     struct sim_phrase accepted =
-        sim_phrase("%s %s", verb, number_or_none(sum->accepted).text);
+        sim_phrase("%s %s", verb != NULL ? verb : "accepted",
+                   number_or_none(sum->accepted).text);
     if (sum->asked == 0) {
         return;
     }
 
     /* A node that does neither may have failed in a way that nothing shows. */
-    struct sim_phrase result = sim_phrase(", and %s", accepted.text);
+    struct sim_phrase result = {""};
     if (sum->refused > 0) {
         result = sim_phrase(", %s and refused %" PRIu64, accepted.text,
                             sum->refused);
-    } else if (sum->accepted == 0 && strcmp(verb, "accepted") == 0) {
-        result = sim_phrase("%s", "");
+    } else if (sum->accepted > 0 || verb != NULL) {
+        result = sim_phrase(", and %s", accepted.text);
     }
     why__say(text, "%s got %s%s", sim_rec_nodes(&requests->nodes).text,
              why__amount(sum->asked, one, many).text, result.text);
@@ -73,8 +75,8 @@ static bool misses_reads(const struct sim_symptom *symptom)
 static void say_clients(struct sim_text *text, const struct why_stall *stall)
 {
     struct requests commands = {.sum.asked = 0};
-    struct requests vain = {.sum.asked =
-                                0}; /* Of nodes that took no command. */
+    /* The commands of the nodes that accepted none. */
+    struct requests vain = {.sum.asked = 0};
     struct requests reads = {.sum.asked = 0};
     struct requests changes = {.sum.asked = 0};
     struct requests transfers = {.sum.asked = 0};
@@ -90,7 +92,7 @@ static void say_clients(struct sim_text *text, const struct why_stall *stall)
         add_requests(&transfers, node, &own->transfers);
     }
 
-    const char *verb = stall->traits->serves_writes ? "completed" : "accepted";
+    const char *verb = stall->traits->serves_writes ? "completed" : NULL;
     say_requests(text, &commands, "command", "commands", verb);
     say_requests(text, &vain, "command", "commands", verb);
     enum sim_symptom_kind kind = stall->symptom->kind;
@@ -110,9 +112,9 @@ static void say_clients(struct sim_text *text, const struct why_stall *stall)
         say_requests(text, &reads, "read", "reads", "answered");
     }
     say_requests(text, &changes, "request to change the members",
-                 "requests to change the members", "accepted");
+                 "requests to change the members", NULL);
     say_requests(text, &transfers, "request to transfer leadership",
-                 "requests to transfer leadership", "accepted");
+                 "requests to transfer leadership", NULL);
 }
 
 /* Names the oldest read of a stall's first half that a running node still has.
@@ -221,6 +223,15 @@ static void say_uncommitted(struct sim_text *text,
 
 /* --- its followers -------------------------------------------------------- */
 
+/* Returns the members that the leader uses, or all nodes if it shows none. */
+static struct sim_set members_of_leader(const struct why_stall *stall)
+{
+    const struct sim_configuration *members = sim_rec_members_of(
+        stall->rec, stall->activity->nodes[stall->leader].last);
+    return members != NULL ? sim_configuration_members(members)
+                           : sim_configuration_of(stall->rec->n).voters;
+}
+
 struct sim_set why__find_laggards(const struct why_stall *stall)
 {
     struct sim_set laggards = {{0}};
@@ -231,10 +242,7 @@ struct sim_set why__find_laggards(const struct why_stall *stall)
 
     const struct sim_recorder *rec = stall->rec;
     uint32_t last = stall->activity->nodes[stall->leader].last;
-    const struct sim_configuration *members = sim_rec_members_of(rec, last);
-    const struct sim_set known = members != NULL
-                                     ? sim_configuration_members(members)
-                                     : sim_configuration_of(rec->n).voters;
+    const struct sim_set known = members_of_leader(stall);
     const struct rec_record *mark = halfway(stall);
     const struct sim_epoch *end =
         sim_timeline_at(&rec->timeline, stall->time.until_us);
@@ -370,14 +378,10 @@ static struct sim_phrase describe_requests(const struct sim_link_activity *link)
 static void say_way(struct sim_text *text, const struct why_stall *stall,
                     uint32_t follower)
 {
-    const struct sim_configuration *members = sim_rec_members_of(
-        stall->rec, stall->activity->nodes[stall->leader].last);
+    const struct sim_set known = members_of_leader(stall);
     uint64_t bandwidth = sim_network_bandwidth(
         stall->observer->cluster->network, stall->leader, follower);
-    const struct sim_set known = members != NULL
-                                     ? sim_configuration_members(members)
-                                     : (struct sim_set){{0}};
-    if (members != NULL && !sim_set_has(&known, follower)) {
+    if (!sim_set_has(&known, follower)) {
         why__say(text, "for node %" PRIu32 ", node %" PRIu32 " is not a member",
                  stall->leader, follower);
     } else if (bandwidth > 0) {

@@ -18,4 +18,5 @@ command_sources += files(
   'replay_text.c',
   'root_cause.c',
   'subject.c',
+  'timeouts.c',
 )

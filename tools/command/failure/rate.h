@@ -23,8 +23,9 @@ struct rate {
     /* Masks of the faults that all failed runs had. Bit i stands for item i of
      * the scenario's scripted "faults" (`steps`) or random "nemeses". */
     uint64_t steps, nemeses;
-    /* Sum of the node's own shortest and longest election timeouts, or 0. The
-     * rate no longer applies if that sum changes by a factor above 1.25. */
+    /* Sum of the node's shortest and longest election timeouts (timeouts.h), or
+     * 0. The rate no longer applies if that sum changes by a factor above 1.25.
+     */
     uint64_t timeouts_us;
 };
 

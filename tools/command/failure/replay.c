@@ -10,6 +10,7 @@
 #include "tools/command/cli/progress_bar.h"
 #include "tools/command/failure/isolation.h"
 #include "tools/command/failure/machine.h"
+#include "tools/command/failure/timeouts.h"
 #include "tools/command/guard/sanitizer.h"
 #include "tools/command/process/child.h"
 #include "tools/command/process/task_pool.h"
@@ -74,56 +75,6 @@ static enum replay_end end_of(const struct artifact *artifact,
         return REPLAY_SAME;
     }
     return replay_end_of(failure, &artifact->failure);
-}
-
-/* Returns whether the node's timeouts are still those of the saved rate. With
- * others, the scenario's faults may miss a defect that is still there. */
-static bool keeps_timeouts(const struct rate *rate,
-                           const struct sim_node_type *type)
-{
-    uint64_t now_us = sim_traits_of(type).timeouts_us;
-    return now_us <= rate->timeouts_us + rate->timeouts_us / 4 &&
-           rate->timeouts_us <= now_us + now_us / 4;
-}
-
-/* Returns whether the step can only come after a node has written or sent. */
-static bool follows_output(const struct sim_recorded_step *step)
-{
-    return step->input == SIM_INPUT_WRITTEN || step->input == SIM_INPUT_MESSAGE;
-}
-
-/* Returns whether the run has left its recording before the first campaign had
- * any effect. Until then only election timeouts decide what happens, so these
- * may have changed, although the node does not declare them. */
-static bool diverges_at_start(const struct sim_recording *recording)
-{
-    const struct sim_parting *parting = &recording->parting;
-    if (!parting->parted || !parting->has_recorded ||
-        (parting->has_here && follows_output(&parting->here) &&
-         follows_output(&parting->recorded))) {
-        return false;
-    }
-    for (uint64_t step = 1; step < parting->step; step++) {
-        if (follows_output(&recording->steps[step - 1])) {
-            return false;
-        }
-    }
-    return true;
-}
-
-/* Sets the replay's rate, unless it no longer applies. */
-static void take_rate(const struct artifact *artifact,
-                      const struct sim_node_type *type, struct replay *replay)
-{
-    /* Other timeouts hide many a stall, and no rule would then show its defect.
-     * The threads of a program start in another order after any edit. */
-    replay->has_other_start = replay_needs_rate(artifact, replay) &&
-                              !program_is_type(type) && replay->has_recording &&
-                              diverges_at_start(artifact->recording);
-    if (replay->root_cause.step == artifact->root_cause.step &&
-        keeps_timeouts(&artifact->rate, type) && !replay->has_other_start) {
-        replay->rate = artifact->rate;
-    }
 }
 
 /* Returns whether the run could not have had the failure, whatever it did. */
@@ -213,7 +164,9 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
                                &outcome->result)) {
         replay->root_cause = (struct root_cause){0};
     }
-    take_rate(artifact, simulation->node_type, replay);
+    if (replay->root_cause.step == artifact->root_cause.step) {
+        replay->rate = artifact->rate;
+    }
     replay->violation_step = outcome->violation_step;
     replay->is_only_suspect = outcome->is_only_suspect;
     failure_of(&replay->failure, &outcome->result, replay->differs);
@@ -593,6 +546,18 @@ static uint64_t usual_runs(const struct replay *replay)
     return uses_rate ? needed + lost : USUAL_SEARCH_RUNS;
 }
 
+/* Returns whether the node's timeouts are still those of the saved rate. With
+ * others, the scenario's faults may miss a defect that is still there. */
+static bool keeps_timeouts(const struct rate *rate,
+                           const struct runner_options *options)
+{
+    uint64_t now_us = rate->timeouts_us > 0
+                          ? timeouts_find_sum_us(options)
+                          : timeouts_sum_us(options->simulation.node_type, 0);
+    return now_us <= rate->timeouts_us + rate->timeouts_us / 4 &&
+           rate->timeouts_us <= now_us + now_us / 4;
+}
+
 void replay_search(const struct artifact *artifact,
                    const struct runner_options *options,
                    const uint64_t *max_runs, uint32_t n_workers,
@@ -608,6 +573,10 @@ void replay_search(const struct artifact *artifact,
         replay->is_check_off || failure_is_slow_run(&artifact->failure)) {
         return;
     }
+    if (!keeps_timeouts(&replay->rate, options)) {
+        replay->rate = (struct rate){0};
+    }
+
     struct lookahead ahead = lookahead_for(options, n_workers);
     progress_bar_start(&bar);
     while (!search->found && !runner_is_interrupted() &&

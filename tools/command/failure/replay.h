@@ -31,9 +31,7 @@ struct replay {
     uint64_t violation_step; /* First step to break that rule now, or 0. */
     bool is_only_suspect;    /* The rule's own check has held all the same. */
     struct rate rate;        /* The saved rate; zero if it no longer applies. */
-    /* It is zero because a stall's first election begins at another time. */
-    bool has_other_start;
-    bool same_hash; /* The replay is identical to the saved run. */
+    bool same_hash;          /* The replay is identical to the saved run. */
     /* The simulated OS has another version, and the run passed or differs. */
     bool raftsim_changed;
     bool is_check_off; /* The check that failed is off for this node. */

@@ -146,10 +146,6 @@ static bool add_rate(struct sim_text *text, const struct artifact *artifact,
                      replay->search.n_passed);
     } else if (replay->rate.runs > 0) {
         sim_text_put(text, "which is too few to rule out chance.");
-    } else if (replay->has_other_start) {
-        sim_text_put(text, "but the first election now begins differently. "
-                           "Other timeouts can hide a stall, so that is "
-                           "ignored.");
     } else {
         sim_text_put(text,
                      "but with other timeouts or rules, so that is ignored.");

@@ -1,26 +1,20 @@
 /* Measures the election timeout of a Raft that ignores the configured one, by a
  * few runs (the probe) of the scenario test/probe.json. */
 #include "sim/node/traits.h"
+#include "tools/command/failure/timeouts.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/adapt.h"
 #include "tools/command/verdict/stage.h"
 
-/* The probe elects this many leaders, each in about 6/5 of the timeout. */
-#define PROBE_ELECTIONS 3u
 #define PROBE_NODES 5u /* the scenario's cluster size */
-#define PROBE_SEEDS 2u /* runs for each configured timeout */
 
 /* The probe runs with the usual timeout, and with this multiple of it. */
 #define PROBE_FACTOR 4u
 
-/* Most simulation steps per run for a Raft in a child process, which could go
- * on for minutes. Unlike a time limit, it is the same on every machine. */
-#define PROBE_STEPS_OF_PROGRAM 20000u
-
 struct probe {
     struct test_stage stage; /* The batch of the probe's runs. */
-    /* The least timeout measured (split votes only add time), or 0 for none:
-     * [0] with the usual setting, [1] with PROBE_FACTOR times that. */
+    /* The least timeout measured, or 0 for none: [0] with the usual setting,
+     * [1] with PROBE_FACTOR times that. */
     uint64_t timeout_us[2];
 };
 
@@ -31,11 +25,9 @@ static bool take_probe(struct test_stage *self,
 {
     uint64_t *timeout_us =
         &((struct probe *)self)->timeout_us[source - self->sources];
-    uint64_t us = outcome->metrics.leaderless_us / PROBE_ELECTIONS * 5 / 6;
-    if (outcome->failure == NULL &&
-        outcome->metrics.elections == PROBE_ELECTIONS &&
-        (*timeout_us == 0 || us < *timeout_us)) {
-        *timeout_us = us;
+    if (outcome->failure == NULL) {
+        timeouts_take_probe(timeout_us, outcome->metrics.elections,
+                            outcome->metrics.leaderless_us);
     }
     return outcome->failure == NULL;
 }
@@ -62,7 +54,7 @@ uint64_t test_find_timeout_us(struct test *test)
     for (uint32_t i = 0; i < 2; i++) {
         struct plan_item *item =
             test_stage_add(&probe.stage, (struct test_source){.name = "probe"},
-                           1, PROBE_SEEDS);
+                           1, TIMEOUTS_PROBE_SEEDS);
         item->examiner = NULL;
         item->request.portable = false;
         item->request.rules = false;
@@ -70,12 +62,13 @@ uint64_t test_find_timeout_us(struct test *test)
         item->request.set = (struct strvec){0};
         item->request.max_steps =
             (struct option_number){.given = program_is_type(test->type),
-                                   .value = PROBE_STEPS_OF_PROGRAM};
+                                   .value = TIMEOUTS_PROBE_STEPS_OF_PROGRAM};
         item->request.election_timeout_us =
             adapt_usual_timeout_us() * PROBE_FACTOR * i;
     }
     probe.stage.take = take_probe;
     test_stage_run(&probe.stage);
+    test->probed_timeout_us = probe.timeout_us[0];
     bool is_own = probe.timeout_us[1] > 0 &&
                   probe.timeout_us[1] < probe.timeout_us[0] * PROBE_FACTOR / 2;
     return is_own ? round_us(probe.timeout_us[0]) : 0;

@@ -53,10 +53,11 @@ struct test {
     uint64_t floor_began_us; /* Wall clock when the first of them began. */
     uint64_t n_left_open;    /* Runs that the last comparison has left open. */
     uint64_t n_steps;        /* Steps of all runs so far. */
-    bool has_told_pace;      /* Whether the user knows that they are slow. */
-    bool is_past_floor;      /* Whether the required runs are over. */
-    struct test_plan plan;   /* The scenarios and seeds to run. */
-    struct scratch scratch;  /* Temporary files. */
+    uint64_t probed_timeout_us; /* The shortest election timeout, or 0. */
+    bool has_told_pace;         /* Whether the user knows that they are slow. */
+    bool is_past_floor;         /* Whether the required runs are over. */
+    struct test_plan plan;      /* The scenarios and seeds to run. */
+    struct scratch scratch;     /* Temporary files. */
     struct test_broken_rule *broken_rules; /* Rules to attack. */
     size_t n_broken_rules, broken_rules_capacity;
     struct test_unsynced_run unsynced_runs[TEST_MAX_UNSYNCED_RUNS];

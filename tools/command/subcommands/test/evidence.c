@@ -15,7 +15,6 @@
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
-#include "sim/node/traits.h"
 #include "tools/command/causes/baseline.h"
 #include "tools/command/causes/findings.h"
 #include "tools/command/causes/known.h"
@@ -30,6 +29,7 @@
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/failed_run.h"
 #include "tools/command/failure/failure.h"
+#include "tools/command/failure/timeouts.h"
 #include "tools/command/jobs/driver.h"
 #include "tools/command/jobs/plan.h"
 #include "tools/command/jobs/subcommand.h"
@@ -211,7 +211,8 @@ static void measure_rate(struct test *test, const struct finding *finding,
         artifact->rate =
             (struct rate){.steps = UINT64_MAX,
                           .nemeses = UINT64_MAX,
-                          .timeouts_us = sim_traits_of(test->type).timeouts_us};
+                          .timeouts_us = timeouts_sum_us(
+                              test->type, test->probed_timeout_us)};
         run_item(&plan, &item);
         artifact_add_rate(saved, &artifact->rate);
         free((char *)item.path);
@@ -219,14 +220,10 @@ static void measure_rate(struct test *test, const struct finding *finding,
     artifact_clear(artifact);
 }
 
-/* Returns whether a replay could compare other seeds with this failure. It
- * could not if the test scaled its times to the node's own timeout, because a
- * replay does not find out whether that has changed. */
-static bool can_have_rate(const struct test *test,
-                          const struct finding *finding)
+/* Returns whether a replay could compare other seeds with this failure. */
+static bool can_have_rate(const struct finding *finding)
 {
     return finding->example.run.saved_path != NULL && !finding->is_allowed &&
-           test->verdict.election_timeout_us == 0 &&
            !failure_is_hung_program(&finding->id) &&
            !failure_is_slow_run(&finding->id) &&
            finding->id.type != FAILURE_NOT_REPEATABLE;
@@ -252,7 +249,7 @@ static void measure_rates(struct test *test)
         const struct finding *finding = &verdict->findings.items[i];
         uint64_t share = !is_capped || is_saved_cause(test, finding) ? runs : 0;
         uint64_t own_runs = sim_max(share, least_rate_runs(test, finding));
-        if (own_runs >= RATE_MIN_FAILED && can_have_rate(test, finding) &&
+        if (own_runs >= RATE_MIN_FAILED && can_have_rate(finding) &&
             !runner_is_interrupted()) {
             measure_rate(test, finding, own_runs,
                          test->has_budget ? all_us / verdict->findings.count
