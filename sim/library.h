@@ -121,7 +121,9 @@ struct sim_library {
      * if the library rejects the request, which is then repeated later, or
      * SIM_UNSUPPORTED if it never makes such a change. This
      * function implies SIM_FEATURE_MEMBERS, and replaces bootstrap(),
-     * configuration() and snapshot_configuration() of `type`. */
+     * configuration() and snapshot_configuration() of `type`. With
+     * SIM_PERMITS_REQUESTS_AT_ANY_NODE, this function and transfer() are also
+     * called on nodes that do not lead. */
     uint64_t (*change)(struct sim_adapter *node,
                        const struct sim_change *change);
     /* Adds the members that the library uses now to `members`, which is empty.

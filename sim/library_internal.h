@@ -209,12 +209,17 @@ static inline void sim_adapter__propose(struct sim_adapter *self,
 }
 
 /* Rejects an operator's request, and returns true, unless the node leads and
- * has shown all that it has committed. */
+ * has shown all that it has committed, or its library has to refuse by itself.
+ */
 static inline bool sim_adapter__puts_off(struct sim_adapter *self,
                                          const struct sim_view *view,
                                          uint64_t tag)
 {
     if (!sim_adapter__may_lead(self, view)) {
+        if ((self->base.type->permits & SIM_PERMITS_REQUESTS_AT_ANY_NODE) !=
+            0) {
+            return false;
+        }
         sim_answers_reject(&self->answers, tag, SIM_NOT_LEADER, view->leader);
         return true;
     }
@@ -224,6 +229,18 @@ static inline bool sim_adapter__puts_off(struct sim_adapter *self,
         return true;
     }
     return false;
+}
+
+/* Rejects an operator's request for this reason if the node leads. */
+static inline void sim_adapter__refuse(struct sim_adapter *self,
+                                       const struct sim_view *view,
+                                       uint64_t tag, enum sim_reason reason)
+{
+    if (sim_adapter__may_lead(self, view)) {
+        sim_answers_reject(&self->answers, tag, reason, SIM_NONE);
+    } else {
+        sim_answers_reject(&self->answers, tag, SIM_NOT_LEADER, view->leader);
+    }
 }
 
 static inline enum sim_member_role
@@ -266,7 +283,7 @@ static inline void sim_adapter__change(struct sim_adapter *self,
     uint64_t end_before = self->answers.end;
     uint64_t index = self->library->change(self, &change);
     if (index == SIM_UNSUPPORTED) {
-        sim_answers_reject(&self->answers, tag, SIM_NEVER_SO, SIM_NONE);
+        sim_adapter__refuse(self, &view, tag, SIM_NEVER_SO);
         return;
     }
     struct sim_position position = {
@@ -274,7 +291,7 @@ static inline void sim_adapter__change(struct sim_adapter *self,
     if (position.index != 0) {
         sim_answers_accept(&self->answers, tag, position);
     } else {
-        sim_answers_reject(&self->answers, tag, SIM_LATER, SIM_NONE);
+        sim_adapter__refuse(self, &view, tag, SIM_LATER);
     }
 }
 
@@ -292,11 +309,11 @@ static inline void sim_adapter__transfer(struct sim_adapter *self,
     struct sim_set others = sim_adapter_members(self, UINT64_MAX).voters;
     sim_set_remove(&others, self->options.id);
     if (to != SIM_NONE && !sim_set_has(&others, to)) {
-        sim_answers_reject(&self->answers, tag, SIM_NEVER_SO, SIM_NONE);
+        sim_adapter__refuse(self, &view, tag, SIM_NEVER_SO);
     } else if (self->library->transfer(self, to)) {
         sim_answers_accept(&self->answers, tag, nowhere);
     } else {
-        sim_answers_reject(&self->answers, tag, SIM_LATER, SIM_NONE);
+        sim_adapter__refuse(self, &view, tag, SIM_LATER);
     }
 }
 

@@ -250,6 +250,7 @@ struct sim_program {
      * patterns for its service's replies may be wrong. Returns the patterns
      * that the last failed read (`of_reads`) or write did not match, or "". */
     const char *(*review_replies)(struct sim_node *node, bool of_reads);
+    bool screens_requests; /* See traits.h. */
 };
 
 /* Returns the type's extension, or NULL if its nodes are not programs. */

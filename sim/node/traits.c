@@ -36,6 +36,7 @@ static struct sim_traits traits_of_program(const struct sim_node_type *type)
         .n_client_programs = program->n_client_programs,
         .has_text_outputs = true,
         .has_costly_steps = true,
+        .screens_requests = program->screens_requests,
         .lacks_adapter = true,
         .lacks_byte_limit = true,
         .leases_on_request = true,
@@ -54,6 +55,9 @@ static struct sim_traits traits_of_adapter(const struct sim_node_type *type)
          * compiled for an earlier release has no other mark of it. */
         .uses_library_header =
             (type->assumes & SIM_ASSUMES_OWN_APPLY_ORDER) != 0,
+        .screens_requests =
+            (type->assumes & SIM_ASSUMES_OWN_APPLY_ORDER) != 0 &&
+            (type->permits & SIM_PERMITS_REQUESTS_AT_ANY_NODE) == 0,
     };
 }
 

@@ -50,7 +50,10 @@ struct sim_traits {
     bool has_costly_steps; /* A run that does not advance is then cut short. */
     bool lacks_adapter;    /* No code of the user has sim/node.h's functions. */
     bool uses_library_header; /* Its adapter is built on sim/library.h. */
-    bool lacks_byte_limit;    /* It is not told max_bytes_per_message. */
+    /* Its kit or sim/library.h passes on an operator's requests only while the
+     * node leads. */
+    bool screens_requests;
+    bool lacks_byte_limit; /* It is not told max_bytes_per_message. */
     /* If it has leases, a read may ask for one although lease_reads is off. */
     bool leases_on_request;
     /* A new voter joins at once, and a learner begins as a non-member. */

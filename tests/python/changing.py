@@ -4,7 +4,7 @@ from changing_raft import ChangingRaft
 
 class Changing(raftsim.Node):
     election_timeout = 1.5, 3.0
-    features = "members", "transfer"
+    features = "members", "transfer", "requests_at_any_node"
 
     def start(self):
         addresses = {node: self.address(node) for node in self.nodes}

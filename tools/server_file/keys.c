@@ -59,9 +59,9 @@ static const struct sim_key_type length = {
              {.name = "be64"}, {.name = "le16"}, {.name = "le32"},
              {.name = "le64"}),
     .read = server__read_string};
-static const struct sim_key_type feature = {
-    KEYWORDS(FEATURE(members), FEATURE(transfer), FEATURE(learners),
-             FEATURE(joint), FEATURE(members_at_commit))};
+static const struct sim_key_type feature = {KEYWORDS(
+    FEATURE(members), FEATURE(transfer), FEATURE(learners), FEATURE(joint),
+    FEATURE(members_at_commit), FEATURE(requests_at_any_node))};
 static const struct sim_key_type features = {
     LIST_OF(feature, "features, such as [\"members\"]"),
     .read = server__read_flags};
@@ -350,7 +350,9 @@ const struct sim_key server__top_keys[] = {
          "With `state`: a list of `members` and `transfer`, if the glue takes "
          "those lines. Beside `members`, add `learners` and `joint` if the "
          "Raft has them, and `members_at_commit` if a change takes effect only "
-         "when it is committed. Give the first members to the command as "
+         "when it is committed. Add `requests_at_any_node` if a node that does "
+         "not lead refuses such requests by itself. Give the first members to "
+         "the command as "
          "`{members(,){node}}`. Any other node has to wait until it is added."},
     {"shows_vote", &scenario__flag, OF_FILE(shows_vote), .default_value = true,
      .text = "`false` if the glue cannot show the vote."},

@@ -115,7 +115,8 @@ struct sim_server_file {
         bool members, transfer; /* Membership changes; leadership transfer. */
         bool learners, joint;   /* Non-voting members; joint consensus. */
         bool members_at_commit; /* A change takes effect only at its commit. */
-    } features;                 /* What the server supports through its glue. */
+        bool requests_at_any_node; /* Nodes that do not lead get them too. */
+    } features; /* What the server supports through its glue. */
     uint32_t max_command_length;             /* In bytes; 0: no limit. */
     struct sim_server_codes restart_on_exit; /* Harmless exit codes. */
     struct sim_server_programs programs;

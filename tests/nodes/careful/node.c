@@ -273,6 +273,7 @@ static const struct sim_library library = {
     .inspect = inspect,
     .timeout = timeout,
     .request = compact,
+    .type.permits = SIM_PERMITS_REQUESTS_AT_ANY_NODE,
     .type.features = SIM_FEATURE_SNAPSHOTS | SIM_FEATURE_FAILED_SAVES |
                      SIM_FEATURE_FAILED_SENDS | SIM_FEATURE_FAILED_ALLOCATIONS,
     .change = change,

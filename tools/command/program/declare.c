@@ -24,6 +24,9 @@ struct flag {
 
 #define MAX_FLAGS 12u /* The most words in a table of flags. */
 
+/* This word of "features" stands for SIM_PERMITS_REQUESTS_AT_ANY_NODE. */
+#define AT_ANY_NODE (UINT32_C(1) << 31)
+
 /* Each table has the words that the key of a like name may list. */
 static const struct flag features[] = {
     {"pre_vote", SIM_FEATURE_PRE_VOTE},
@@ -34,6 +37,7 @@ static const struct flag features[] = {
     {"transfer", SIM_FEATURE_TRANSFER},
     {"reads", SIM_FEATURE_READS},
     {"leases", SIM_FEATURE_LEASES},
+    {"requests_at_any_node", AT_ANY_NODE},
     {NULL, 0},
 };
 
@@ -407,6 +411,11 @@ static void take_all_keys(const struct declaration *in)
     program->declared.debugs = is_true(in, "debugs");
     take_size_limits(in);
     type->features = read_flags(in, "features", features);
+    if ((type->features & AT_ANY_NODE) != 0) {
+        type->features &= ~AT_ANY_NODE;
+        type->permits |= SIM_PERMITS_REQUESTS_AT_ANY_NODE;
+    }
+    program->traits.screens_requests = is_true(in, "screens_requests");
     program->traits.reads_since = (uint32_t)number_or_0(in, "reads_since");
     program->traits.lacks_learners =
         member(in, "learners") != NULL && !is_true(in, "learners");

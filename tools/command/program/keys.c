@@ -10,8 +10,13 @@ const struct help_line program_declaration_keys[] = {
               "process, so that it is loaded only once."},
     {"name", "String for reports: up to 32 letters, digits, '-' and '.'."},
     {"features", "List of `pre_vote`, `check_quorum`, `snapshots`, `members`, "
-                 "`joint`, `transfer`, `reads` and `leases`. The program gets "
-                 "only the inputs and topics of those that it names."},
+                 "`joint`, `transfer`, `reads`, `leases` and "
+                 "`requests_at_any_node`. The program gets "
+                 "only the inputs and topics of those that it names. With the "
+                 "last one, a test also sends `change` and `transfer` to nodes "
+                 "that do not lead, which have to refuse them."},
+    {"screens_requests", "For a kit: `true` if it answers `change` and "
+                         "`transfer` itself while the node does not lead."},
     {"learners", "Boolean, with `members`: `false` if it has none. A new voter "
                  "then joins at once, and no change has a learner."},
     {"service",

@@ -225,10 +225,14 @@ void declaration_put(struct sim_json_writer *line)
     PUT_LIST(line, "offers", {"snapshots", true}, {"reads", true},
              {"members", true}, {"joint", true}, {"transfer", true});
     if (settings.state) {
-        PUT_LIST(line, "features", {"members", settings.features.members},
-                 {"joint", settings.features.joint},
-                 {"transfer", settings.features.transfer},
-                 {"snapshots", settings.snapshots});
+        PUT_LIST(
+            line, "features", {"members", settings.features.members},
+            {"joint", settings.features.joint},
+            {"transfer", settings.features.transfer},
+            {"snapshots", settings.snapshots},
+            {"requests_at_any_node", settings.features.requests_at_any_node});
+        sim_json_put_bool(line, "screens_requests",
+                          !settings.features.requests_at_any_node);
     } else {
         PUT_LIST(
             line, "features",

@@ -115,7 +115,9 @@ struct raftsim_members {
 };
 
 /* Callbacks for the settings' "features", passed to raftsim_serve_with().
- * Each is called on the leader, in its own thread, and may block or refuse. */
+ * Each is called on the leader, in its own thread, and may block or refuse.
+ * With the feature "requests_at_any_node", other nodes get them too, and
+ * refuse. */
 struct raftsim_orders {
     /* Makes one change towards `wanted`. Without the feature "joint", at most
      * one voter differs. The call is repeated until the log has these members,

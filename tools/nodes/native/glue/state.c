@@ -240,11 +240,14 @@ static void add_nodes(struct sim_text *line, const cJSON *input,
 void state_take_admin_request(const cJSON *input, const char *kind)
 {
     struct sim_text line = {0};
-    if (!state_leads()) {
+    if (state_leads()) {
+        sim_json_put_bool(output_object(), "accepted", true);
+    } else {
         sim_json_put_number(output_object(), "rejected", 0);
-        return;
+        if (!settings.features.requests_at_any_node) {
+            return;
+        }
     }
-    sim_json_put_bool(output_object(), "accepted", true);
     if (strcmp(kind, "change") == 0) {
         add_nodes(&line, input, "voters");
         add_nodes(&line, input, "learners");

@@ -4,6 +4,7 @@ import reprlib
 from typing import Any
 
 from . import methods, problems
+from .declaration import features_of
 from .node import Members
 from .observer import Observer
 from .pipe import Json
@@ -26,6 +27,8 @@ class AdminRequests:  # starts those calls, and reports whether the Raft accepts
         name, node = event["input"], self.observer.node
         argument = members_in(event) if name == "change" else event["to"]
         request = name, argument
+        asks_any_node = "requests_at_any_node" in features_of(type(node))
+        leads = self.observer.role == "leader"
 
         def ended(returned: Any, error: BaseException | None) -> None:
             self.pending.remove(request)
@@ -33,15 +36,16 @@ class AdminRequests:  # starts those calls, and reports whether the Raft accepts
             if returned is not None and not isinstance(returned, bool):
                 problems.mistake(f"{name}() returned {reprlib.repr(returned)}. Return "
                                  "False if the Raft refuses, and otherwise True or None.")
-            if error is not None or returned is False:
+            if leads and (error is not None or returned is False):
                 del output["accepted"]  # no effect if that output has been sent
                 output["rejected"] = "later"
 
-        if self.observer.role != "leader":
+        if not leads:
             output["rejected"] = 0
         elif request in self.pending:
             output["rejected"] = "later"
         else:
             output["accepted"] = True
+        if (leads or asks_any_node) and request not in self.pending:
             self.pending.append(request)
             methods.call(node, name, (argument,), ended)

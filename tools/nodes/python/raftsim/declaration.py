@@ -71,9 +71,10 @@ def calls_of(kind: type[Node]) -> list[str]:
         if not is_helper(getattr(kind, name), kind.__mro__)]
 
 
-# By each name that Node.features may list: the method or other feature that it needs.
+# By each name that Node.features may list: the method or feature that it needs, if any.
 FEATURES = {"members": "change", "transfer": "transfer", "learners": "members",
-            "joint": "members", "members_at_commit": "members"}
+            "joint": "members", "members_at_commit": "members",
+            "requests_at_any_node": None}
 
 
 def features_of(kind: type[Node]) -> list[str]:
@@ -90,7 +91,7 @@ def features_of(kind: type[Node]) -> list[str]:
         problems.mistake(f"{kind.__name__}.features is {given!r:.80}. Give some of "
                          f"{', '.join(map(repr, FEATURES))}.")
     for name in known:
-        if FEATURES[name] not in METHODS and FEATURES[name] not in known:
+        if FEATURES[name] not in (None, *METHODS, *known):
             problems.mistake(f"{kind.__name__}.features has {name!r}, which needs "
                              f"{FEATURES[name]!r} too.")
     return known
@@ -153,7 +154,9 @@ def declare(kind: Any) -> Json:  # checks the class, and returns the declaration
             "assumes": ["ticks", "late_messages"] + ["steady_clocks"] * kind.leases
             + ["members_at_commit"] * ("members_at_commit" in names),
             "features": ["snapshots"] * defines(kind, "snapshot")
-            + [name for name in names if name in ("members", "joint", "transfer")],
+            + [name for name in names
+               if name in ("members", "joint", "transfer", "requests_at_any_node")],
+            "screens_requests": "requests_at_any_node" not in names,
             "learners": "learners" in names,
             "service": calls_of(kind),
             "offers": ["snapshots", "reads", "members", "joint", "transfer"],

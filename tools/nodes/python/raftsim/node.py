@@ -74,7 +74,9 @@ class Node:
 
     # What else to test: "members" with change(), and "transfer" with transfer(). Beside
     # "members", add "learners" and "joint" if the Raft has them, and "members_at_commit"
-    # if a change takes effect only when its entry is committed.
+    # if a change takes effect only when its entry is committed. With
+    # "requests_at_any_node", a node that does not lead gets both calls too, and has to
+    # refuse them.
     features: Collection[str] = ()
 
     # These exceptions only end their thread or task. Any other uncaught one fails the
