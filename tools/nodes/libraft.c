@@ -202,6 +202,18 @@ static bool take_message(struct libraft *self, const struct sim_input *input)
     return true;
 }
 
+/* Returns whether the node goes on. 0.15 means to, so its aborts are defects.
+ */
+static bool take_failed_write(struct libraft *self)
+{
+#ifdef RAFT_VERSION_NUMBER
+    return libraft_survives(self, libraft_io_failed);
+#else
+    libraft_io_failed(self);
+    return true;
+#endif
+}
+
 static enum sim_node_status step(struct sim_node *node,
                                  const struct sim_input *input,
                                  struct sim_outputs *outputs)
@@ -228,7 +240,10 @@ static enum sim_node_status step(struct sim_node *node,
         libraft_io_written(self, input->written.write_id);
         break;
     case SIM_INPUT_FAILED:
-        libraft_io_failed(self);
+        if (!take_failed_write(self)) {
+            *outputs = (struct sim_outputs){.count = 0};
+            return SIM_NODE_STOPPED;
+        }
         break;
     case SIM_INPUT_PROPOSAL:
         libraft_take_proposal(self, input);
@@ -290,25 +305,19 @@ static const char *const differences[] = {
     NULL,
 };
 
-/* 0.22 asserts that its writes succeed, so its machine goes down instead. */
-#ifdef RAFT_VERSION_NUMBER
-#define DISK_ERRORS 0
-#else
-#define DISK_ERRORS SIM_FEATURE_DISK_ERRORS
-#endif
-
 const struct sim_node_type raftsim_node_type = {
     .abi = SIM_NODE_ABI,
     .size = sizeof(struct sim_node_type),
     .name = "libraft",
     .features = SIM_FEATURE_SNAPSHOTS | SIM_FEATURE_MEMBERS |
                 SIM_FEATURE_TRANSFER | SIM_FEATURE_PRE_VOTE |
-                SIM_FEATURE_CHECK_QUORUM | DISK_ERRORS,
+                SIM_FEATURE_CHECK_QUORUM | SIM_FEATURE_DISK_ERRORS,
     .assumes = SIM_ASSUMES_FIFO | SIM_ASSUMES_HARD_STATE_AT_ONCE |
                SIM_ASSUMES_FIRST_ENTRY | SIM_ASSUMES_TICKS |
                SIM_ASSUMES_SUPERVISOR,
     .shows = SIM_SHOWS_ROLE | SIM_SHOWS_HARD_STATE | SIM_SHOWS_LEADER |
              SIM_SHOWS_LAST | SIM_SHOWS_COMMIT_INDEX | SIM_SHOWS_LAST_APPLIED,
+    .permits = SIM_PERMITS_REQUESTS_AT_ANY_NODE,
     .differences = differences,
     .create = create,
     .step = step,

@@ -188,6 +188,10 @@ void libraft_io_written(struct libraft *self, uint64_t write_id);
 /* No write that is pending becomes durable. */
 void libraft_io_failed(struct libraft *self);
 
+/* Makes the call, and returns false if the library has aborted in it. The node
+ * can then only be destroyed (libraft_abort.c). */
+bool libraft_survives(struct libraft *self, void (*call)(struct libraft *self));
+
 /* Calls what is due, until nothing is. */
 void libraft_io_settle(struct libraft *self);
 

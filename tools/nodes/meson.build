@@ -3,6 +3,7 @@
 if libraft.found()
   libraft_node = shared_module('libraft',
     'libraft.c',
+    'libraft_abort.c',
     'libraft_bytes.c',
     'libraft_heap.c',
     'libraft_io.c',
