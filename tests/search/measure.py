@@ -86,12 +86,14 @@ def run_timed(command: list[str], folder: Path, limit_s: float) -> float:
 
 
 def measure(raftsim: Path, name: str, node: str, start: int, budget: Budget,
-            saved: Path) -> Result:
+            saved: Path, baseline: Path | None = None) -> Result:
     """Tests a node, and saves a failed run. Raises RuntimeError without a verdict."""
     command = [str(raftsim), "test", "--node", node, "--jobs", "1", "--stop-after", "1",
                "--no-shrink", "--quiet", "--json", "report", "--runs", str(budget.runs)]
     if start > 1:
         command += ["--start-from", str((start - 1) * SEEDS_PER_START)]
+    if baseline:
+        command += ["--baseline", str(baseline)]
     with tempfile.TemporaryDirectory() as folder:
         seconds = run_timed(command, Path(folder), budget.seconds)
         try:
