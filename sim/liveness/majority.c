@@ -21,7 +21,20 @@
 
 /* --- by the scenario ------------------------------------------------------ */
 
-bool sim_majority_is_timely(const struct sim_cluster *cluster)
+/* Returns the longest time from a request to its durable answer. */
+static uint64_t round_us(const struct sim_scenario *scenario)
+{
+    return 2 * (sim_distribution_longest_us(&scenario->network.delay) +
+                sim_distribution_longest_us(&scenario->disk_write) +
+                sim_distribution_longest_us(&scenario->disk_fsync) +
+                sim_distribution_longest_us(&scenario->host.written) +
+                sim_distribution_longest_us(&scenario->host.send)) +
+           sim_distribution_longest_us(&scenario->host.timer);
+}
+
+/* Like sim_majority_is_timely(), for nodes that have the scenario's timeouts.
+ */
+static bool is_timely_at_first(const struct sim_cluster *cluster)
 {
     const struct sim_scenario *scenario = cluster->scenario;
     const struct sim_link_settings *network = &scenario->network;
@@ -30,8 +43,7 @@ bool sim_majority_is_timely(const struct sim_cluster *cluster)
     if (network->drop_ppm > 0 || network->bandwidth > 0 ||
         scenario->n_links > 0 || scenario->n_rules > 0 ||
         scenario->n_raft_by_node > 0 || scenario->n_disk_by_node > 0 ||
-        scenario->n_host_by_node > 0 || scenario->disk_fsync_error_ppm > 0 ||
-        sim_scenario_changes_settings(scenario)) {
+        scenario->n_host_by_node > 0 || scenario->disk_fsync_error_ppm > 0) {
         return false;
     }
     for (uint32_t i = 0; i < scenario->n_clocks; i++) {
@@ -39,18 +51,49 @@ bool sim_majority_is_timely(const struct sim_cluster *cluster)
         fastest_ppm = rate_ppm > fastest_ppm ? rate_ppm : fastest_ppm;
         slowest_ppm = rate_ppm < slowest_ppm ? rate_ppm : slowest_ppm;
     }
-    uint64_t round_us =
-        2 * (sim_distribution_longest_us(&network->delay) +
-             sim_distribution_longest_us(&scenario->disk_write) +
-             sim_distribution_longest_us(&scenario->disk_fsync) +
-             sim_distribution_longest_us(&scenario->host.written) +
-             sim_distribution_longest_us(&scenario->host.send)) +
-        sim_distribution_longest_us(&scenario->host.timer);
     uint64_t heartbeat_us = scenario->raft.heartbeat_interval_us *
                             (uint64_t)PPM / (uint64_t)(PPM + slowest_ppm);
-    return heartbeat_us + round_us < scenario->raft.election_timeout_min_us *
-                                         (uint64_t)PPM /
-                                         (uint64_t)(PPM + fastest_ppm);
+    return heartbeat_us + round_us(scenario) <
+           scenario->raft.election_timeout_min_us * (uint64_t)PPM /
+               (uint64_t)(PPM + fastest_ppm);
+}
+
+bool sim_majority_is_timely(const struct sim_cluster *cluster)
+{
+    return !sim_scenario_changes_settings(cluster->scenario) &&
+           is_timely_at_first(cluster);
+}
+
+/* Returns the settings of the first node that runs, or else the scenario's. */
+static const struct sim_node_options *
+settings_of(const struct sim_cluster *cluster)
+{
+    for (uint32_t node = 1; node <= cluster->n; node++) {
+        if (sim_cluster_runs(cluster, node)) {
+            return cluster->machines[node].options;
+        }
+    }
+    return &cluster->scenario->raft;
+}
+
+/* Like sim_majority_is_timely(), but restarts may have changed the settings.
+ * All nodes that run then have to elect their leaders in the same way. */
+static bool is_timely_now(const struct sim_cluster *cluster)
+{
+    const struct sim_node_options *usual = &cluster->scenario->raft;
+    const struct sim_node_options *first = settings_of(cluster);
+    for (uint32_t node = 1; node <= cluster->n; node++) {
+        const struct sim_node_options *own = cluster->machines[node].options;
+        if (sim_cluster_runs(cluster, node) &&
+            (own->election_timeout_min_us != usual->election_timeout_min_us ||
+             own->election_timeout_max_us != usual->election_timeout_max_us ||
+             own->heartbeat_interval_us != usual->heartbeat_interval_us ||
+             own->pre_vote != first->pre_vote ||
+             own->check_quorum != first->check_quorum)) {
+            return false;
+        }
+    }
+    return is_timely_at_first(cluster);
 }
 
 /* --- the core, and the other nodes ---------------------------------------- */
@@ -160,13 +203,13 @@ static bool was_removed(const struct sim_cluster *cluster, uint32_t node)
 
 static bool has_check_quorum(const struct sim_cluster *cluster)
 {
-    return cluster->scenario->raft.check_quorum &&
+    return settings_of(cluster)->check_quorum &&
            sim_cluster_can(cluster, SIM_FEATURE_CHECK_QUORUM);
 }
 
 static bool has_pre_vote(const struct sim_cluster *cluster)
 {
-    return cluster->scenario->raft.pre_vote &&
+    return settings_of(cluster)->pre_vote &&
            sim_cluster_can(cluster, SIM_FEATURE_PRE_VOTE);
 }
 
@@ -341,7 +384,7 @@ bool sim_majority_tolerates_faults(struct sim_tolerance *tolerance)
     struct sim_set voters =
         sim_set_union(&members->voters, &members->old_voters);
     struct survey survey = survey_of(cluster, tolerance->injector, &voters);
-    bool works = knows_members(cluster) && sim_majority_is_timely(cluster) &&
+    bool works = knows_members(cluster) && is_timely_now(cluster) &&
                  sim_set_is_empty(&cluster->witnesses) &&
                  !sim_set_is_empty(&survey.core);
     tolerance->serving = survey.core;
@@ -355,6 +398,69 @@ bool sim_majority_tolerates_faults(struct sim_tolerance *tolerance)
     assert(sim_set_is_empty(&only_serving));
     tolerance->is_demanded = works && has_quorum(tolerance);
     return tolerance->is_demanded;
+}
+
+/* Returns whether a partition is all that keeps the node out of the core. */
+static bool is_only_partitioned(const struct survey *survey, uint32_t node)
+{
+    const struct sim_cluster *cluster = survey->cluster;
+    const struct sim_network *network = cluster->network;
+    for (uint32_t other = 1; other <= cluster->n; other++) {
+        if (other != node &&
+            !(sim_network_is_usual(network, node, other) &&
+              sim_network_is_usual(network, other, node)) &&
+            !(sim_network_is_blocked(network, node, other) &&
+              sim_network_is_blocked(network, other, node))) {
+            return false;
+        }
+    }
+    return sim_set_has(&cluster->members->voters, node) &&
+           !sim_set_has(&survey->disks, node) &&
+           !sim_set_has(&survey->clocks, node) &&
+           !lacks_clients(&cluster->machines[node]);
+}
+
+bool sim_majority_is_partly_connected(const struct sim_cluster *cluster,
+                                      const struct sim_injector *injector)
+{
+    const struct sim_configuration *members = cluster->members;
+    struct survey survey = survey_of(cluster, injector, &members->voters);
+    uint64_t n_others = 0;
+    bool is_partial = false;
+    for (uint32_t node = 1; node <= cluster->n; node++) {
+        if (!sim_cluster_runs(cluster, node)) {
+            continue;
+        }
+        if (!sim_configuration_equal(&cluster->machines[node].members,
+                                     members) ||
+            !is_only_partitioned(&survey, node)) {
+            return false;
+        }
+        if (!sim_set_has(&survey.core, node)) {
+            n_others++;
+            is_partial = is_partial || !is_absent(&survey, node);
+        }
+    }
+    return is_partial && knows_members(cluster) && is_timely_now(cluster) &&
+           !sim_configuration_is_joint(members) &&
+           sim_set_is_empty(&cluster->witnesses) &&
+           sim_configuration_is_quorum(members, &survey.core) &&
+           2 * n_others * round_us(cluster->scenario) <
+               cluster->scenario->raft.election_timeout_min_us;
+}
+
+bool sim_majority_is_reached_by(const struct sim_cluster *cluster,
+                                uint32_t node)
+{
+    struct sim_set reached = {0};
+    for (uint32_t other = 1; other <= cluster->n; other++) {
+        if (sim_cluster_runs(cluster, other) &&
+            (other == node ||
+             sim_network_is_usual(cluster->network, node, other))) {
+            sim_set_add(&reached, other);
+        }
+    }
+    return sim_configuration_is_quorum(cluster->members, &reached);
 }
 
 /* Returns what is wrong with a node outside the core. */

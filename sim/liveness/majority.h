@@ -54,6 +54,17 @@ struct sim_tolerance {
  * ever, and sets `is_demanded`, `serving` and `following`. */
 bool sim_majority_tolerates_faults(struct sim_tolerance *tolerance);
 
+/* Returns whether a partial partition is the only fault, besides absent nodes:
+ * the core is a majority, and some other node has usual links to a part of it
+ * and none to the rest. Those nodes are so few that an election and a commit
+ * fit between their campaigns. */
+bool sim_majority_is_partly_connected(const struct sim_cluster *cluster,
+                                      const struct sim_injector *injector);
+
+/* Returns whether the node has usual links to a quorum of running voters. */
+bool sim_majority_is_reached_by(const struct sim_cluster *cluster,
+                                uint32_t node);
+
 /* Adds what is wrong with the other nodes: "node 2 down and node 3 slow". Adds
  * "nothing broken" if no fault stays. */
 void sim_tolerance_add_faults(struct sim_text *text,

@@ -57,6 +57,14 @@ static const char *why_no_faults(const struct sim_simulation *simulation)
     if (simulation__lacks_last_write(simulation) || simulation->was_idle) {
         return "no write was seen to succeed";
     }
+    if (simulation->result.was_held) {
+        return "a leader without a majority kept its followers, so a connected "
+               "majority committed nothing; only check quorum prevents that";
+    }
+    if (simulation->partial.state == SIM_PARTIAL_COMMITTED) {
+        return "raftsim healed the partial partition after one commit; a "
+               "correct Raft with these settings need not do more in it";
+    }
     return simulation->progress.has_healed_instead
                ? "raftsim healed the faults; a correct Raft with these "
                  "settings need not work with them"

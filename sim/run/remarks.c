@@ -72,6 +72,23 @@ static void remark_chances(const struct sim_simulation *simulation,
     }
 }
 
+/* Remarks on requests that a kit or sim/library.h has kept from the Raft. */
+static void remark_screened(const struct sim_simulation *simulation,
+                            struct sim_remarks *remarks)
+{
+    uint32_t node = sim_operator_count(simulation->op).screened_by;
+    if (node != SIM_NONE) {
+        sim_remarks_add(
+            remarks, SIM_REMARK_NEVER_STRUCK, "/faults",
+            "a request with \"ask\" did not reach the code of node %u, because "
+            "that node did not lead; declare %s to test that",
+            (unsigned)node,
+            simulation->cluster->traits.uses_library_header
+                ? "SIM_PERMITS_REQUESTS_AT_ANY_NODE"
+                : "the feature \"requests_at_any_node\"");
+    }
+}
+
 /* Remarks on host settings that this implementation does not permit. */
 static void remark_host(const struct sim_cluster *cluster,
                         struct sim_remarks *remarks)
@@ -158,6 +175,7 @@ void sim_simulation_remark(struct sim_simulation *simulation,
         remark_no_reply(simulation, remarks);
         remark_script(simulation, remarks);
         remark_chances(simulation, remarks);
+        remark_screened(simulation, remarks);
         remark_host(simulation->cluster, remarks);
         remark_storage(simulation->cluster, remarks);
     }
@@ -208,7 +226,9 @@ void sim_simulation_remark(struct sim_simulation *simulation,
         sim_remarks_add(remarks, SIM_REMARK_NOT_HEARD, "/duration",
                         "no write was answered with OK in this time, so no "
                         "fault met a cluster that was seen to work");
-    } else if (simulation->result.no_fault_stayed) {
+    } else if (simulation->result.no_fault_stayed &&
+               simulation->partial.state != SIM_PARTIAL_COMMITTED &&
+               !simulation->result.was_held) {
         sim_remarks_add(
             remarks, SIM_REMARK_NEVER_STRUCK, "/expect/despite_faults",
             "no fault stayed to the end, because there was none, or "

@@ -158,6 +158,21 @@ static void read_compose(struct scenario_reader *reader,
     }
 }
 
+/* Refuses the key, for the same reason. */
+static void read_quiet_family(struct scenario_reader *reader,
+                              const struct sim_json_value *value,
+                              const struct sim_key *key, void *out)
+{
+    uint64_t family;
+    (void)out;
+    if (scenario__parse_keyword(reader, value, key, &family)) {
+        sim_json_unfit(
+            &reader->json, value, "possible here",
+            "write it beside \"compose_quiet\": true, in a file with "
+            "no other key than a description");
+    }
+}
+
 static void read_keyword_set(struct scenario_reader *reader,
                              const struct sim_json_value *value,
                              const struct sim_key *key, void *out)
@@ -188,6 +203,15 @@ static const struct sim_key_type message_kinds = {
     .read = read_keyword_set};
 static const struct sim_key_type compose = {SIM_FORM_FLAG,
                                             .read = read_compose};
+static const struct sim_keyword quiet_families[] = {{.name = "logs"},
+                                                    {.name = "partitions"},
+                                                    {.name = "restarts"},
+                                                    {.name = "replies"},
+                                                    {.name = "roles"},
+                                                    {.name = "requests"},
+                                                    {0}};
+static const struct sim_key_type quiet_family = {
+    SIM_FORM_KEYWORD, .keywords = quiet_families, .read = read_quiet_family};
 static const struct sim_key_type description = {SIM_FORM_TEXT,
                                                 .read = read_description};
 static const struct sim_key_type shrunk_with = {SIM_FORM_TEXT,
@@ -335,6 +359,11 @@ static const struct sim_key top_keys[] = {
     {"compose_quiet", &compose, .default_text = "`false`",
      .text = "The same for [quiet runs](scenarios.md#quiet-runs), in which the "
              "cluster has to depend on one node."},
+    {"quiet_family", &quiet_family,
+     .text =
+         "Beside `compose_quiet`: the [family](scenarios.md#further-families) "
+         "of quiet runs that the seeds go through.",
+     .default_text = "the first one"},
     {"seed", &seed, AT(seed), AT(has_seed), .default_value = 1,
      .text = "The seed of everything random in the run: a number up to 2^53 - "
              "1, or a string with up to 64 bits, such as "

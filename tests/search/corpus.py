@@ -21,6 +21,7 @@ TOP = HERE.parents[1]
 # Each kind of Raft, and the folder of its sources. They are measured in this order.
 KINDS = {
     "c": "tools/nodes/example",
+    "careful": "tests/nodes/careful",
     "lab": "tests/nodes/lab",
     "go": "tests/nodes/go",
     "native": "tests/nodes/native",
@@ -132,7 +133,8 @@ class Nodes:
     def build(self, case: Case, label: str, raftsim: Path) -> str:
         """Returns the value of --node for the build of raftsim that has this label."""
         # These kinds have a part of raftsim compiled in.
-        owner = f"for-{label}" if case.kind in ("c", "lab", "go") else "common"
+        is_own = case.kind in ("c", "careful", "lab", "go")
+        owner = f"for-{label}" if is_own else "common"
         copy = self.folder / owner / (case.name if case.patch else case.kind)
         if not copy.exists():
             copy.parent.mkdir(parents=True, exist_ok=True)
@@ -142,7 +144,7 @@ class Nodes:
         node = copy / case.node
         if case.kind == "mutant":
             return self.build_mutant(copy)
-        if case.kind == "c":
+        if case.kind in ("c", "careful"):
             return build_c(node, raftsim)
         if case.kind == "native":
             return build_native(node, case.switch)
@@ -192,7 +194,7 @@ def build_c(folder: Path, raftsim: Path) -> str:
     if not node.exists():
         headers = call(raftsim, "--includedir").strip()
         call(*compiler("CC", "cc"), "-O1", "-shared", "-fPIC", f"-I{headers}",
-             *sorted(folder.glob("my_*.c")), "-o", node)
+             *sorted(folder.glob("*.c")), "-o", node)
     return str(node)
 
 

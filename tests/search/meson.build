@@ -9,7 +9,7 @@ cheap_search_runs = '500'
 
 test('search_cheap', python,
   args: [search_benchmark,
-    '--only', 'c,c-*,loyal-old-answer,builtin,commit-old-term,snapshot-clears-vote',
+    '--only', 'c,c-*,loyal-old-answer,lonely-leader*,builtin,commit-old-term,snapshot-clears-vote',
     '--runs', cheap_search_runs, '--require', '100'],
   depends: [raftsim, sim_checkout],
   suite: ['mutants', 'slower'],
@@ -33,17 +33,22 @@ endif
 # Their damage is hidden in one node, and the required runs have to show it.
 hidden_defects = [
   'candidate-ignores-pre-vote',
+  'change-before-joining',
   'failed-send-keeps-its-slot',
+  'files-named-by-time',
   'fresh-snapshot-has-old-members',
   'install-keeps-applied-term',
   'log-dropped-before-state',
+  'newcomer-gives-no-vote',
+  'read-ids-begin-again',
   'rejects-before-snapshot',
+  'snapshot-under-later-entry',
   'unrecorded-vote',
 ]
 
 test('search_hidden', python,
   args: [search_benchmark, '--only', ','.join(hidden_defects),
-    '--runs', '50', '--require', '100'],
+    '--runs', '70', '--require', '100'],
   depends: [raftsim, sim_checkout],
   suite: ['mutants_long', 'long'],
   timeout: 0,

@@ -32,6 +32,7 @@ static const struct exemption {
     {"needs_timing", "It describes the run of a shrunk file."},
     {"other_rafts", "It does not change a run of raft/."},
     {"compose_quiet", "The command replaces such a file by a scenario."},
+    {"quiet_family", "The command replaces such a file by a scenario."},
     {"compose", "The command replaces such a file by a scenario."},
     {"continue_after", "It is for a Raft with a known defect."},
     {"continue_at", "It is for a Raft with a known defect."},

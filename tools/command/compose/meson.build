@@ -6,7 +6,13 @@ command_sources += files(
   'nemeses.c',
   'parts.c',
   'quiet.c',
+  'quiet_logs.c',
+  'quiet_replies.c',
+  'quiet_requests.c',
+  'quiet_restarts.c',
+  'quiet_roles.c',
   'quiet_tables.c',
   'script.c',
+  'shapes.c',
   'tables.c',
 )

@@ -3,11 +3,13 @@
 #include <assert.h>
 #include <cjson/cJSON.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/base/text.h"
 #include "tools/command/compose/compose.h"
 #include "tools/command/compose/data.h"
 #include "tools/command/compose/quiet_tables.h"
+#include "tools/command/compose/shapes.h"
 #include "tools/command/compose/tables.h"
 
 #define RETURN_MS 60u /* From the last step of the others to the return. */
@@ -32,22 +34,85 @@ static bool supports(uint64_t support, uint64_t needs)
     return (needs & ~support) == 0;
 }
 
-/* Only the interlude decides, because the other phases can be shifted. */
-static bool supports_row(uint64_t support, uint32_t row)
+static const struct {
+    const char *name;
+    const struct quiet_stories *stories;
+} families[QUIET_FAMILIES] = {
+    [QUIET_RETURNS] = {NULL, &quiet_returns},
+    [QUIET_LOGS] = {"logs", &quiet_logs},
+    [QUIET_PARTITIONS] = {"partitions", NULL},
+    [QUIET_RESTARTS] = {"restarts", &quiet_restarts},
+    [QUIET_REPLIES] = {"replies", &quiet_replies},
+    [QUIET_ROLES] = {"roles", &quiet_roles},
+    [QUIET_REQUESTS] = {"requests", &quiet_requests},
+};
+
+enum quiet_family quiet_family_named(const char *name)
 {
-    uint32_t interlude = quiet_stories[row][QUIET_INTERLUDE];
-    return supports(support,
-                    quiet_tables[QUIET_INTERLUDE].phases[interlude].needs);
+    enum quiet_family family = QUIET_RETURNS + 1;
+    while (family < QUIET_FAMILIES &&
+           strcmp(families[family].name, name) != 0) {
+        family++;
+    }
+    return family;
 }
 
-uint32_t quiet_lap(uint64_t support)
+static struct quiet_table table_of(struct quiet_runs runs,
+                                   enum quiet_dimension dimension)
+{
+    const struct quiet_stories *stories = families[runs.family].stories;
+    const struct quiet_table tables[QUIET_DIMENSIONS] = {
+        [QUIET_ABSENCE] = stories->absences,
+        [QUIET_INTERLUDE] = stories->interludes,
+        [QUIET_RECOVERY] = {quiet_recoveries, QUIET_N_RECOVERIES},
+        [QUIET_DUTY] = {quiet_duties, QUIET_N_DUTIES}};
+    return tables[dimension];
+}
+
+/* Only the interlude decides, because the other phases can be shifted. */
+static bool supports_row(struct quiet_runs runs, uint32_t row)
+{
+    const struct quiet_stories *stories = families[runs.family].stories;
+    uint32_t interlude = stories->rows[row][QUIET_INTERLUDE];
+    return supports(runs.support, stories->interludes.phases[interlude].needs);
+}
+
+/* Returns how many of the first `n_rows` rows the node supports. */
+static uint32_t count_rows(struct quiet_runs runs, uint32_t n_rows)
 {
     uint32_t count = 0;
-    for (uint32_t row = 0; row < quiet_n_stories; row++) {
-        count += supports_row(support, row);
+    for (uint32_t row = 0; row < n_rows; row++) {
+        count += supports_row(runs, row);
     }
+    return count;
+}
+
+/* A node that supports no row of a family gets all of them, as it does with a
+ * written scenario. The run then says which features it lacks. */
+static struct quiet_runs with_any_row(struct quiet_runs runs)
+{
+    if (runs.family != QUIET_PARTITIONS &&
+        count_rows(runs, families[runs.family].stories->n_rows) == 0) {
+        runs.support = UINT64_MAX;
+    }
+    return runs;
+}
+
+uint32_t quiet_lap(struct quiet_runs runs)
+{
+    uint32_t count = runs.family == QUIET_PARTITIONS
+                         ? shapes_count(runs.support)
+                         : count_rows(with_any_row(runs),
+                                      families[runs.family].stories->n_rows);
     assert(count > 0);
     return count;
+}
+
+uint32_t quiet_n_required(struct quiet_runs runs)
+{
+    return runs.family == QUIET_PARTITIONS
+               ? SHAPES_REQUIRED
+               : count_rows(runs, families[runs.family].stories->n_required);
 }
 
 static uint32_t count_phases(const struct quiet_table *table, uint64_t support)
@@ -72,14 +137,16 @@ static const struct quiet_phase *shifted_phase(const struct quiet_table *table,
     }
 }
 
-static struct story story_of(uint64_t support, uint64_t seed)
+static struct story story_of(struct quiet_runs runs, uint64_t seed)
 {
-    uint64_t lap = (seed - 1) / quiet_lap(support);
-    uint64_t position = (seed - 1) % quiet_lap(support);
+    runs = with_any_row(runs);
+    uint64_t lap = (seed - 1) / quiet_lap(runs);
+    uint64_t position = (seed - 1) % quiet_lap(runs);
     uint32_t row = 0;
-    while (!supports_row(support, row) || position-- > 0) {
+    while (!supports_row(runs, row) || position-- > 0) {
         row++;
     }
+    const uint32_t *firsts = families[runs.family].stories->rows[row];
 
     /* The lap's number has a digit for each dimension but the interlude. Each
      * shift is the sum of the digits so far. That too reaches every combination
@@ -87,19 +154,30 @@ static struct story story_of(uint64_t support, uint64_t seed)
     struct story story;
     uint64_t sum = 0;
     for (uint32_t i = QUIET_DIMENSIONS; i-- > 0;) {
-        const struct quiet_table *table = &quiet_tables[i];
-        uint32_t base = i == QUIET_INTERLUDE ? 1 : count_phases(table, support);
+        const struct quiet_table table = table_of(runs, i);
+        uint32_t base =
+            i == QUIET_INTERLUDE ? 1 : count_phases(&table, runs.support);
         sum += lap % base;
         lap /= base;
         story.phases[i] =
-            shifted_phase(table, support, quiet_stories[row][i], sum % base);
+            shifted_phase(&table, runs.support, firsts[i], sum % base);
     }
     return story;
 }
 
-char *quiet_describe(uint64_t support, uint64_t seed)
+enum quiet_point quiet_point_of(struct quiet_runs runs, uint64_t seed)
 {
-    struct story story = story_of(support, seed);
+    return runs.family == QUIET_PARTITIONS
+               ? QUIET_ONLY_SCRIPT
+               : story_of(runs, seed).phases[QUIET_INTERLUDE]->point;
+}
+
+char *quiet_describe(struct quiet_runs runs, uint64_t seed)
+{
+    if (runs.family == QUIET_PARTITIONS) {
+        return shapes_describe(runs.support, seed);
+    }
+    struct story story = story_of(runs, seed);
     return sim_format(
         "Node %u %s while %s. It %s, and %s.", QUIET_NODE,
         story.phases[QUIET_ABSENCE]->text, story.phases[QUIET_INTERLUDE]->text,
@@ -138,10 +216,26 @@ static void add_step(struct script *script, uint32_t after_ms,
     script->latest_ms += wait_ms;
 }
 
+/* Its first turn comes within its time, and its second one after that. */
+static void add_nemesis(struct script *script, const struct quiet_step *step)
+{
+    script->pending_ms += script->slowness * step->after_ms;
+    uint64_t from_ms = script->earliest_ms + script->pending_ms;
+    cJSON *nemesis = data_append(
+        script->nemeses, DATA(MS("every", 2), MS("from", from_ms),
+                              MS("until", from_ms + 3), FLAG("once", true)));
+    data_add(nemesis, step->action);
+}
+
 static void add_steps(struct script *script, const struct quiet_step *step)
 {
     for (; step != NULL && step->action != NULL; step++) {
-        if (supports(script->support, step->needs)) {
+        if (!supports(script->support, step->needs)) {
+            continue;
+        }
+        if (step->is_nemesis) {
+            add_nemesis(script, step);
+        } else {
             add_step(script, step->after_ms, step->action);
             script->latest_ms += script->slowness * step->takes_ms;
         }
@@ -214,27 +308,36 @@ static const struct datum *const power_failures = DATA(OBJECT(
 static void add_cluster(cJSON *scenario, const struct quiet_phase *interlude)
 {
     data_add(scenario, DATA(NUMBER("nodes", 3 + interlude->n_more_nodes)));
+    data_add(scenario, interlude->members);
     if (interlude->adds_them) {
         data_add(scenario, DATA(LIST("members", NUMBER(NULL, 1),
                                      NUMBER(NULL, 2), NUMBER(NULL, 3))));
     }
 }
 
-char *quiet_scenario(uint64_t support, uint64_t seed)
+/* Replaces the drawn settings that the interlude fixes, and adds its others. */
+static void fix_settings(cJSON *scenario, const struct datum *fixed)
 {
-    struct story story = story_of(support, seed);
+    cJSON *raft = cJSON_GetObjectItem(scenario, "raft");
+    for (const struct datum *each = fixed;
+         each != NULL && each->type != DATUM_END; each++) {
+        cJSON_DeleteItemFromObjectCaseSensitive(raft, each->name);
+    }
+    data_add(raft, fixed);
+}
+
+static void add_story(cJSON *scenario, struct quiet_runs runs, uint64_t seed)
+{
+    uint64_t support = runs.support;
+    struct story story = story_of(runs, seed);
     const struct quiet_phase *absence = story.phases[QUIET_ABSENCE];
     const struct quiet_phase *interlude = story.phases[QUIET_INTERLUDE];
     const struct quiet_phase *recovery = story.phases[QUIET_RECOVERY];
     const struct quiet_phase *duty = story.phases[QUIET_DUTY];
 
-    cJSON *scenario = cJSON_CreateObject();
-    char *description = quiet_describe(support, seed);
-    data_add(scenario, DATA(TEXT("description", description),
-                            QUANTITY("seed", seed, "")));
-    free(description);
     add_cluster(scenario, interlude);
     data_add(scenario, settings);
+    fix_settings(scenario, interlude->raft);
     data_add(scenario, recovery->loses_power ? power_failures : NULL);
     if (interlude->has_large_values && supports(support, COMPOSE_LARGE)) {
         data_add(cJSON_GetObjectItem(scenario, "workload"),
@@ -242,7 +345,8 @@ char *quiet_scenario(uint64_t support, uint64_t seed)
                       NUMBER("value_bytes", COMPOSE_LARGE_BYTES)));
     }
 
-    bool is_one_down = interlude->n_more_nodes > 0 && !interlude->adds_them;
+    bool is_one_down = interlude->n_more_nodes > 0 && !interlude->adds_them &&
+                       interlude->members == NULL;
     struct script script = {
         .support = (support & ~(QUIET_ALL_UP | QUIET_ONE_DOWN)) |
                    (is_one_down ? QUIET_ONE_DOWN : QUIET_ALL_UP),
@@ -252,6 +356,7 @@ char *quiet_scenario(uint64_t support, uint64_t seed)
     script.latest_ms = script.slowness * SLACK_MS;
     script.faults = cJSON_AddArrayToObject(scenario, "faults");
     script.nemeses = cJSON_AddArrayToObject(scenario, "nemeses");
+    add_steps(&script, interlude->before);
     add_steps(&script, absence->steps);
     add_steps(&script, interlude->steps);
     add_steps(&script, duty->before);
@@ -263,6 +368,20 @@ char *quiet_scenario(uint64_t support, uint64_t seed)
                                    TEXT("progress_within", "60s"),
                                    FLAG("keeps_promises", true),
                                    FLAG("settles", !duty->probes_at_once))));
+}
+
+char *quiet_scenario(struct quiet_runs runs, uint64_t seed)
+{
+    cJSON *scenario = cJSON_CreateObject();
+    char *description = quiet_describe(runs, seed);
+    data_add(scenario, DATA(TEXT("description", description),
+                            QUANTITY("seed", seed, "")));
+    free(description);
+    if (runs.family == QUIET_PARTITIONS) {
+        shapes_add_scenario(scenario, runs.support, seed);
+    } else {
+        add_story(scenario, runs, seed);
+    }
 
     char *text = cJSON_PrintUnformatted(scenario);
     cJSON_Delete(scenario);

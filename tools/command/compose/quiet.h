@@ -8,22 +8,56 @@
  *   recovery   Node 3 returns, and may crash at each of its syncs in turn.
  *   duty       The cluster cannot go on without node 3.
  *
- * The first seeds take the rows of quiet_stories in their order. Each further
- * lap through that table shifts the absence, recovery and duty of every row,
- * until each interlude has met every combination of them. */
+ * Each family of such runs has its own absences and interludes. Its first seeds
+ * take the rows of a table in their order. Each further lap through that table
+ * shifts the absence, recovery and duty of every row, until each interlude has
+ * met every combination of them. The family of partial partitions has no
+ * phases: see shapes.h. */
 #ifndef TOOLS_COMPOSE_QUIET_H
 #define TOOLS_COMPOSE_QUIET_H
 
 #include <stdint.h>
 
-/* Returns the number of seeds in a lap, for a node with this `support`, as
- * compose_support() gives it. */
-uint32_t quiet_lap(uint64_t support);
+enum quiet_family {
+    QUIET_RETURNS,    /* A node is away in many ways. */
+    QUIET_LOGS,       /* Its log has each relation to what it is sent. */
+    QUIET_PARTITIONS, /* A partial partition stays. */
+    QUIET_RESTARTS,   /* A setting or the time changes across a restart. */
+    QUIET_REPLIES,    /* Old messages arrive when they could pass for new. */
+    QUIET_ROLES,      /* Its own role has changed while it was away. */
+    QUIET_REQUESTS,   /* An operator asks a node that does not lead. */
+    QUIET_FAMILIES
+};
+
+/* What a run has to reach besides the end of its script. */
+enum quiet_point {
+    QUIET_ONLY_SCRIPT,
+    QUIET_INSTALL,   /* A node installs a snapshot. */
+    QUIET_TRUNCATION /* A node drops entries. */
+};
+
+/* The runs of one family for one type of node. */
+struct quiet_runs {
+    enum quiet_family family;
+    uint64_t support; /* As compose_support() gives it. */
+};
+
+/* Returns the family that this value of "compose_quiet" names, or else
+ * QUIET_FAMILIES. The first family has no name, and is chosen by `true`. */
+enum quiet_family quiet_family_named(const char *name);
+
+/* Returns the number of seeds in a lap, which is at least 1. */
+uint32_t quiet_lap(struct quiet_runs runs);
+
+/* Returns how many of the first seeds a pass requires, which may be none. */
+uint32_t quiet_n_required(struct quiet_runs runs);
 
 /* Returns the scenario of `seed` in JSON, to be freed. */
-char *quiet_scenario(uint64_t support, uint64_t seed);
+char *quiet_scenario(struct quiet_runs runs, uint64_t seed);
 
 /* Returns the sentences that say what happens in it, to be freed. */
-char *quiet_describe(uint64_t support, uint64_t seed);
+char *quiet_describe(struct quiet_runs runs, uint64_t seed);
+
+enum quiet_point quiet_point_of(struct quiet_runs runs, uint64_t seed);
 
 #endif

@@ -1,62 +1,12 @@
+/* The first family of quiet runs, whose seeds are released: see README.md. The
+ * other families share its recoveries and duties. */
 #include "tools/command/compose/quiet_tables.h"
 
-#include "sim/node.h"
-#include "tools/command/compose/compose.h"
-
-#define COUNT(rows) (sizeof(rows) / sizeof *(rows))
-
-#define NODE QUIET_NODE
-#define STATE COMPOSE_STATE
-#define SNAPSHOTS SIM_FEATURE_SNAPSHOTS
-#define MEMBERS (SIM_FEATURE_MEMBERS | COMPOSE_FIVE_NODES | STATE)
-
-/* A Raft may replicate only with its heartbeats, and needs another of them to
- * pass on the commit index. */
-#define COMMIT_MS 120
-
-/* Many Rafts ignore candidates until they have missed their leader for the
- * shortest election timeout (paper, 6). */
-#define LOYAL_MS 150
-
-#define ELECTION_MS 80
-#define CATCH_UP_MS 350
+#include "tools/command/compose/quiet.h"
+#include "tools/command/compose/quiet_steps.h"
 
 /* These are 280 heartbeats, which overflow a queue or a counter of 256. */
 #define LONG_MS 14000
-
-/* clang-format off */
-#define STEPS(...) .steps = ((const struct quiet_step[]){__VA_ARGS__, {0}})
-#define BEFORE(...) .before = ((const struct quiet_step[]){__VA_ARGS__, {0}})
-#define SYNCS(...) .fatal_syncs = ((const uint32_t[]){__VA_ARGS__, 0})
-#define POWER(...) SYNCS(__VA_ARGS__), .loses_power = true
-
-#define STEP_IF(support, ms, ...) {ms, DATA(__VA_ARGS__), support, 0}
-#define STEP(ms, ...) STEP_IF(0, ms, __VA_ARGS__)
-#define CHANGE(ms, how, node) {ms, DATA(NUMBER(how, node), FLAG("joint", false)), 0, COMMIT_MS}
-#define AFTER_PROGRESS(...) {0, DATA(PROGRESS, __VA_ARGS__), QUIET_ALL_UP, CATCH_UP_MS}
-/* clang-format on */
-
-#define PAIR(name, one, other)                                                 \
-    LIST(name, NUMBER(NULL, one), NUMBER(NULL, other))
-#define INBOUND(name) OBJECT(name, TEXT("from", "rest"), NUMBER("to", NODE))
-#define OUTBOUND(name) OBJECT(name, NUMBER("from", NODE), TEXT("to", "rest"))
-#define PROGRESS OBJECT("when", TEXT("progress", "any"))
-
-#define CAMPAIGN(ms, node) STEP(ms, NUMBER("expire_timer", node))
-#define COMPACT(ms, node) STEP_IF(SNAPSHOTS, ms, NUMBER("compact", node))
-#define OTHERS_COMPACT STEP_IF(SNAPSHOTS, COMMIT_MS, PAIR("compact", 1, 2))
-#define WRITE(ms, way, key)                                                    \
-    STEP(ms, OBJECT("propose", TEXT("to", "leader"), TEXT("key", key),         \
-                    TEXT("as", way)))
-
-/* The node has the first writes before it goes, and misses the later ones. Its
- * state then shows whether an entry was lost, kept or applied twice. */
-#define FIRST_WRITES(leader)                                                   \
-    CAMPAIGN(0, leader), WRITE(ELECTION_MS, "set", "kept"),                    \
-        WRITE(0, "set", "deleted"), WRITE(0, "append", "list")
-#define LATER_WRITES                                                           \
-    WRITE(ELECTION_MS, "delete", "deleted"), WRITE(10, "append", "list"),      \
-        WRITE(10, "set", "missed")
 
 /* The node's log ends with more entries than the others are going to add. */
 #define DIVERGENCE                                                             \
@@ -77,8 +27,6 @@ enum {
     CUT_OFF,
     UNSTARTED
 };
-
-#define RESTARTS .comeback = DATA(NUMBER("restart", NODE))
 
 static const struct quiet_phase absences[] = {
     [DOWN] = {"is down",
@@ -150,15 +98,17 @@ static const struct quiet_phase interludes[] = {
                       STEPS(LATER_WRITES, COMPACT(COMMIT_MS + 60, NODE)),
                       SNAPSHOTS},
     [SNAPSHOT] = {"the others write and compact",
-                  STEPS(LATER_WRITES, OTHERS_COMPACT), SNAPSHOTS},
+                  STEPS(LATER_WRITES, OTHERS_COMPACT), SNAPSHOTS,
+                  .point = QUIET_INSTALL},
     [SNAPSHOT_AND_WRITE] = {"the others compact and go on writing",
                             STEPS(LATER_WRITES, OTHERS_COMPACT,
                                   WRITE(30, "append", "list")),
-                            SNAPSHOTS},
+                            SNAPSHOTS, .point = QUIET_INSTALL},
     [SNAPSHOT_FOR_TWO] = {"the others compact without node 5 too",
                           STEPS(STEP(0, NUMBER("crash", 5)), LATER_WRITES,
                                 OTHERS_COMPACT),
-                          SNAPSHOTS | COMPOSE_FIVE_NODES, .n_more_nodes = 2},
+                          SNAPSHOTS | COMPOSE_FIVE_NODES, .n_more_nodes = 2,
+                          .point = QUIET_INSTALL},
     [LEADERS] =
         {"the others lead in turn",
          STEPS(WRITE(ELECTION_MS, "append", "list"),
@@ -185,12 +135,10 @@ static const struct quiet_phase interludes[] = {
 
 /* --- recoveries ----------------------------------------------------------- */
 
-enum { PLAIN, KILLS, POWER_FAILURES, RESTART };
-
 /* A failure at each sync in turn finds most defects in one run. Some numbers
  * come twice, because a write that has survived is not repeated, and the next
  * one then takes its number. A single failure leaves no chance for a repair. */
-static const struct quiet_phase recoveries[] = {
+const struct quiet_phase quiet_recoveries[QUIET_N_RECOVERIES] = {
     [PLAIN] = {.text = "returns"},
     [KILLS] = {"is killed at each of its syncs in turn",
                SYNCS(1, 2, 2, 3, 3, 4, 5, 6)},
@@ -211,8 +159,6 @@ static const struct quiet_phase recoveries[] = {
 
 /* --- duties: their faults stay, and all keys are read at the end ---------- */
 
-enum { LEADS, VOTES, CAMPAIGNS, SENDS_SNAPSHOT, ACKNOWLEDGES, OUTLIVES };
-
 /* Of the nodes that stay, only this one gets the last entry. The other side
  * campaigns first, and must not win. */
 #define OTHER_SIDE_CRASHES SLOT("crash", QUIET_OTHER_SIDE)
@@ -229,7 +175,7 @@ enum { LEADS, VOTES, CAMPAIGNS, SENDS_SNAPSHOT, ACKNOWLEDGES, OUTLIVES };
 #define NO_PROBE                                                               \
     BEFORE(STEP(0, OBJECT("disk", NUMBER("nodes", 1), MS("fsync", 1))))
 
-static const struct quiet_phase duties[] = {
+const struct quiet_phase quiet_duties[QUIET_N_DUTIES] = {
     [LEADS] = {"it has to lead", STEPS(GETS_AHEAD, TAKES_OVER(COMMIT_MS))},
     [VOTES] = {"its vote is needed", STEPS(CAMPAIGN(10, NODE)),
                BEFORE(STEP(COMMIT_MS, SLOT("crash", QUIET_LEADERS_SIDE)))},
@@ -255,16 +201,9 @@ static const struct quiet_phase duties[] = {
                   NO_PROBE},
 };
 
-const struct quiet_table quiet_tables[QUIET_DIMENSIONS] = {
-    [QUIET_ABSENCE] = {absences, COUNT(absences)},
-    [QUIET_INTERLUDE] = {interludes, COUNT(interludes)},
-    [QUIET_RECOVERY] = {recoveries, COUNT(recoveries)},
-    [QUIET_DUTY] = {duties, COUNT(duties)},
-};
-
 /* --- the first lap, which a pass requires: the shortest runs come first --- */
 
-const uint32_t quiet_stories[][QUIET_DIMENSIONS] = {
+static const uint32_t stories[][QUIET_DIMENSIONS] = {
     {CANDIDATE, WRITES, PLAIN, VOTES},
     {DEPOSED, NOTHING, PLAIN, VOTES},
     {UNHEARD, OWN_SNAPSHOT, PLAIN, ACKNOWLEDGES},
@@ -281,4 +220,6 @@ const uint32_t quiet_stories[][QUIET_DIMENSIONS] = {
     {DOWN, LONG_WAIT, PLAIN, ACKNOWLEDGES},
 };
 
-const uint32_t quiet_n_stories = COUNT(quiet_stories);
+const struct quiet_stories quiet_returns = {TABLE(absences), TABLE(interludes),
+                                            stories, COUNT(stories),
+                                            .n_required = COUNT(stories)};

@@ -6,6 +6,7 @@
 #include <stdint.h>
 
 #include "tools/command/compose/data.h"
+#include "tools/command/compose/quiet.h"
 
 #define QUIET_NODE 3u /* The node that is away, and is then needed. */
 
@@ -24,6 +25,10 @@ struct quiet_step {
     const struct datum *action;
     uint64_t needs;    /* A node without this support goes without the step. */
     uint32_t takes_ms; /* The time that the run allows for it to complete. */
+    /* It is written as a nemesis, so that a request which is never fulfilled
+     * does not hold up the script. It does not wait for the events of earlier
+     * steps. */
+    bool is_nemesis;
 };
 
 struct quiet_phase {
@@ -38,11 +43,15 @@ struct quiet_phase {
     uint32_t n_more_nodes;
     bool adds_them;
     bool has_large_values; /* They have 4 KB, if the node can take that. */
+    const struct datum *members; /* The first members, unless nodes 1 to 3. */
+    const struct datum *raft;    /* The settings that it needs at the start. */
+    enum quiet_point point;      /* What a run with it has to reach. */
     /* A recovery: the numbers of the syncs at which it crashes, in one
      * incarnation after the other. The list is NULL or ends with 0. */
     const uint32_t *fatal_syncs;
     bool loses_power; /* Whether a crash also loses what was not synced. */
-    const struct quiet_step *before; /* A duty: steps ahead of the return. */
+    /* An interlude: steps ahead of the absence. A duty: of the return. */
+    const struct quiet_step *before;
     /* A duty: whether raftsim's probe comes at once, and does not wait for the
      * node to catch up by itself. A stall then ends the run much sooner. */
     bool probes_at_once;
@@ -61,10 +70,30 @@ struct quiet_table {
     uint32_t count;
 };
 
-extern const struct quiet_table quiet_tables[QUIET_DIMENSIONS];
+/* The recoveries and the duties that a row can name. More of them follow. */
+enum { PLAIN, KILLS, POWER_FAILURES, RESTART, QUIET_N_RECOVERIES = 11 };
+enum {
+    LEADS,
+    VOTES,
+    CAMPAIGNS,
+    SENDS_SNAPSHOT,
+    ACKNOWLEDGES,
+    OUTLIVES,
+    QUIET_N_DUTIES
+};
 
-/* Each row has an index into each of the tables. */
-extern const uint32_t quiet_stories[][QUIET_DIMENSIONS];
-extern const uint32_t quiet_n_stories;
+extern const struct quiet_phase quiet_recoveries[QUIET_N_RECOVERIES];
+extern const struct quiet_phase quiet_duties[QUIET_N_DUTIES];
+
+/* The phases of one family, and the combinations of its first lap. */
+struct quiet_stories {
+    struct quiet_table absences, interludes;
+    const uint32_t (*rows)[QUIET_DIMENSIONS]; /* An index for each phase. */
+    uint32_t n_rows;
+    uint32_t n_required; /* A pass requires so many of the first rows. */
+};
+
+extern const struct quiet_stories quiet_returns, quiet_logs, quiet_restarts,
+    quiet_replies, quiet_roles, quiet_requests;
 
 #endif

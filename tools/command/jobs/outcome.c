@@ -100,6 +100,7 @@ static const struct field outcome_fields[] = {
     {"struck_steps", FIELD_HASH, AT(struck.steps)},
     {"struck_nemeses", FIELD_HASH, AT(struck.nemeses)},
     {"points", FIELD_HASH, AT(points)},
+    {"log_relations", FIELD_HASH, AT(log_relations)},
     {"lacks", FIELD_FEATURES, AT(lacks)},
     {"is_without", FIELD_FEATURES, AT(lacks_optional)},
     {"guesses", FIELD_STRINGS, AT(guesses)},

@@ -54,7 +54,8 @@ struct outcome {
     /* Whether the nodes report no commit index and acknowledged no write. */
     bool was_idle;
     struct sim_struck struck; /* Masks of the faults that happened. */
-    uint64_t points; /* POINT_BIT() of each point reached, for a test. */
+    uint64_t points;        /* POINT_BIT() of each point reached, for a test. */
+    uint64_t log_relations; /* See sim/coverage/relations.h; for a test. */
     uint64_t counts[RUN_COUNTS];       /* Counters of unusual events. */
     struct property_counts properties; /* Evaluations of each property. */
     struct outcome_metrics metrics;

@@ -222,6 +222,8 @@ static void merge_field(const struct field *row, void *field, const void *other)
     case FIELD_ANY:
         if (row->type == FIELD_FLAG) {
             *(bool *)field |= *(const bool *)other;
+        } else if (row->type == FIELD_HASH) {
+            *(uint64_t *)field |= *(const uint64_t *)other;
         } else {
             assert(row->type == FIELD_FEATURES ||
                    row->type == FIELD_PROPERTIES);

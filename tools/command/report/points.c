@@ -13,7 +13,7 @@ uint64_t points_reached(const struct sim_result *result)
 const char *point_text(enum point point)
 {
     static const char *const texts[POINTS] = {
-        [POINT_NONE] = "its faults",
+        [POINT_NONE] = "the situation",
 #define POINT(constant, text, is_reached) [constant] = (text),
 #include "tools/command/report/points.def"
 #undef POINT

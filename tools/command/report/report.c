@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/coverage/relations.h"
 #include "sim/coverage/situations.h"
 #include "sim/faults/asks.h"
 #include "sim/simulation.h"
@@ -67,6 +68,18 @@ enum exit_code report_exit_code(const struct report *report)
                                   : code;
 }
 
+static void print_relations(const struct sim_result *result, FILE *out)
+{
+    if (result->log_relations != 0) {
+        fputs("\n  What followers were sent\n", out);
+    }
+    for (uint32_t i = 0; i < SIM_RELATION_COUNT; i++) {
+        if ((result->log_relations >> i & 1) != 0) {
+            fprintf(out, "    %s\n", sim_relation_text(i).text);
+        }
+    }
+}
+
 void report_print_coverage(const struct report *report, FILE *out)
 {
     const struct sim_result *result = &report->outcome->result;
@@ -89,6 +102,7 @@ void report_print_coverage(const struct report *report, FILE *out)
         }
         fputc('\n', out);
     }
+    print_relations(result, out);
 }
 
 /* Prints what was seen in the time of a stall or of a missed expectation. */

@@ -371,6 +371,7 @@ static void put_ending(struct sim_json_writer *json,
     }
     if (report->options->is_brief && report->options->keeps_coverage) {
         sim_json_put_hash(json, "points", points_reached(result));
+        sim_json_put_hash(json, "log_relations", result->log_relations);
     }
     if (result->verdict == SIM_VERDICT_CONTRACT) {
         sim_json_put_text(json, "contract", result->contract);

@@ -203,8 +203,10 @@ static bool can_set(const struct run_request *request)
 
 enum composer { NO_COMPOSER, BUSY_COMPOSER, QUIET_COMPOSER };
 
-/* Returns the composer that the text asks for, if it asks for nothing else. */
-static enum composer composer_of(const char *bytes, size_t size)
+/* Returns the composer that the text asks for, if it asks for nothing else. It
+ * sets `*family` for quiet runs. */
+static enum composer composer_of(const char *bytes, size_t size,
+                                 enum quiet_family *family)
 {
     static const char *const idle[] = {"$schema", "description", "comment",
                                        "name", "title"};
@@ -214,6 +216,10 @@ static enum composer composer_of(const char *bytes, size_t size)
     for (size_t i = 0; i < sizeof idle / sizeof *idle; i++) {
         n_keys += json_member(tree, idle[i]) != NULL;
     }
+    const char *name = json_text(tree, "quiet_family");
+    *family = name != NULL ? quiet_family_named(name) : QUIET_RETURNS;
+    n_keys += name != NULL && *family != QUIET_FAMILIES &&
+              json_member(tree, "compose") == NULL;
     enum composer composer =
         cJSON_GetArraySize(tree) != n_keys                 ? NO_COMPOSER
         : cJSON_IsTrue(json_member(tree, "compose"))       ? BUSY_COMPOSER
@@ -233,7 +239,9 @@ bool run_request_composes(const char *path)
                           file.st_size > INPUT_SCENARIO_MIB << 20
                       ? NULL
                       : text_file_read(path, &size);
-    bool composes = bytes != NULL && composer_of(bytes, size) != NO_COMPOSER;
+    enum quiet_family family;
+    bool composes =
+        bytes != NULL && composer_of(bytes, size, &family) != NO_COMPOSER;
     free(bytes);
     return composes;
 }
@@ -267,7 +275,7 @@ static bool keeps_seed(const struct run_request *request)
 }
 
 static char *compose(const struct run_request *request, enum composer composer,
-                     size_t *size)
+                     enum quiet_family family, size_t *size)
 {
     const struct sim_node_type *type = request->type;
     /* A command that runs no node gets every row. */
@@ -275,8 +283,10 @@ static char *compose(const struct run_request *request, enum composer composer,
     uint64_t seed = request->seed.given    ? request->seed.value
                     : request->seeds.given ? request->seeds.range.first
                                            : 1;
-    char *text = composer == QUIET_COMPOSER ? quiet_scenario(support, seed)
-                                            : compose_scenario(support, seed);
+    char *text =
+        composer == QUIET_COMPOSER
+            ? quiet_scenario((struct quiet_runs){family, support}, seed)
+            : compose_scenario(support, seed);
     *size = strlen(text);
     return text;
 }
@@ -308,7 +318,8 @@ char *run_request_edit(const struct run_request *request, const char *path,
         return NULL;
     }
     /* A stream cannot be read again for the next seed. */
-    enum composer composer = composer_of(bytes, *size);
+    enum quiet_family family;
+    enum composer composer = composer_of(bytes, *size, &family);
     bool is_composed =
         composer != NO_COMPOSER && !scenario_files_is_stream(path);
     if (is_composed) {
@@ -316,7 +327,7 @@ char *run_request_edit(const struct run_request *request, const char *path,
         if (!keeps_seed(request)) {
             return NULL;
         }
-        bytes = compose(request, composer, size);
+        bytes = compose(request, composer, family, size);
     }
     /* A composed scenario is made for its Raft, so its changes tell nothing. */
     struct sim_remarks *changes = is_composed ? NULL : request->changes;

@@ -75,14 +75,15 @@ static bool settings_fit_generated(const struct test_plan *plan,
 {
     uint64_t support = plan->target.compose_support;
     bool is_quiet = scenario->rank == TEST_QUIET;
+    const struct quiet_runs quiet = test_quiet_runs(plan, scenario);
     uint64_t n_seeds =
-        is_quiet ? quiet_lap(support) : compose_cycle(compose_n_kinds(support));
+        is_quiet ? quiet_lap(quiet) : compose_cycle(compose_n_kinds(support));
     bool fits = true;
     for (size_t i = 0; fits && i < plan->set->count; i++) {
         fits = !sets_times(plan->set->items[i]);
     }
     for (uint64_t seed = 1; fits && seed <= n_seeds; seed++) {
-        char *text = is_quiet ? quiet_scenario(support, seed)
+        char *text = is_quiet ? quiet_scenario(quiet, seed)
                               : compose_scenario(support, seed);
         fits = settings_fit_json(plan->set, text, scenario);
         free(text);

@@ -33,6 +33,8 @@ const struct field test_verdict_fields[] = {
     {"left_out", FIELD_STRINGS, AT(left_out), FIELD_IF_SET},
     {"missed_points", FIELD_STRINGS, AT(missed_points), FIELD_IF_SET},
     {"reached_points", FIELD_STRINGS, AT(reached_points), FIELD_IF_SET},
+    {"log_relations", FIELD_HASH, AT(log_relations), FIELD_IF_SET,
+     .merge = FIELD_ANY},
     {"lacks", FIELD_FEATURES, AT(lacks), .mismatch = test_other_node},
     {"unchecked", FIELD_PROPERTIES, AT(unchecked)},
     {"election_timeout_us", FIELD_NUMBER, AT(election_timeout_us), FIELD_IF_SET,

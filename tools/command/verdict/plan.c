@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "sim/faults/asks.h"
 #include "sim/scenario/scenario.h"
@@ -33,6 +34,12 @@ char *test_plan_path(const struct test_plan *plan, uint32_t topic,
 {
     return sim_format("%s/%s%s.json", plan->folder, test_topic_folder(topic),
                       name);
+}
+
+struct quiet_runs test_quiet_runs(const struct test_plan *plan,
+                                  const struct test_scenario *scenario)
+{
+    return (struct quiet_runs){scenario->family, plan->target.compose_support};
 }
 
 static struct sim_phrase name_of(uint32_t topic, const char *scenario)
@@ -109,6 +116,9 @@ static enum test_omission check_script(const struct test_target *target,
         return lacks == scope_missing(scope, lacks) ? OMITTED_FOR_FEATURE
                                                     : OMITTED_FOR_OWN_LEASES;
     }
+    if (scenario->family == QUIET_REQUESTS && !target->permits_any_node) {
+        return OMITTED_FOR_ANY_NODE;
+    }
     if (scenario->has_large_values && target->cuts_large_values) {
         return OMITTED_FOR_VALUE_SIZE;
     }
@@ -164,23 +174,63 @@ static struct test_entry *find_running(const struct test_plan *plan,
     for (size_t i = 0; i < plan->count; i++) {
         struct test_entry *entry = &plan->entries[i];
         if (entry->topic == topic && entry->omission == TEST_NOT_OMITTED &&
-            test_required_seeds(&entry->scenario, true, true) >= seeds) {
+            test_required_seeds(&entry->scenario, TEST_ALL_GENERATED) >=
+                seeds) {
             return entry;
         }
     }
     return NULL;
 }
 
+static bool is_running_quiet(const struct test_entry *entry)
+{
+    return entry->scenario.rank == TEST_QUIET &&
+           entry->omission == TEST_NOT_OMITTED;
+}
+
+static struct test_generated generated_runs(const struct test_plan *plan)
+{
+    struct test_generated generated = {
+        .has_composed =
+            find_running(plan, test_topic_of(TOPIC_COMPOSED), 0) != NULL};
+    for (size_t i = 0; i < plan->count; i++) {
+        const struct test_entry *entry = &plan->entries[i];
+        bool is_first = entry->scenario.family == QUIET_RETURNS;
+        generated.has_quiet |= is_running_quiet(entry) && is_first;
+        generated.has_families |= is_running_quiet(entry) && !is_first;
+    }
+    return generated;
+}
+
+/* The quiet runs take what they require of `n_seeds`, and the composed ones the
+ * rest. Without those, the first quiet ones get it. */
+static void deal_seeds(struct test_plan *plan, uint32_t n_seeds)
+{
+    for (size_t i = 0; i < plan->count; i++) {
+        struct test_entry *entry = &plan->entries[i];
+        if (is_running_quiet(entry)) {
+            entry->required_seeds = (uint32_t)sim_min(
+                n_seeds,
+                quiet_n_required(test_quiet_runs(plan, &entry->scenario)));
+            n_seeds -= entry->required_seeds;
+        }
+    }
+
+    struct test_entry *heir =
+        find_running(plan, test_topic_of(TOPIC_COMPOSED), 0);
+    heir =
+        heir != NULL ? heir : find_running(plan, test_topic_of(TOPIC_QUIET), 0);
+    if (heir != NULL) {
+        heir->required_seeds += n_seeds;
+    }
+}
+
 /* Generated runs get the seeds that they replace, so a pass needs as many runs
- * with them as without, and a user's --runs stays large enough. The quiet runs
- * take one lap, and the composed ones the rest. A topic never loses all of its
- * runs to them. */
+ * with them as without, and a user's --runs stays large enough. A topic never
+ * loses all of its runs to them. */
 static void require_seeds(struct test_plan *plan)
 {
-    struct test_entry *composed =
-        find_running(plan, test_topic_of(TOPIC_COMPOSED), 0);
-    struct test_entry *quiet =
-        find_running(plan, test_topic_of(TOPIC_QUIET), 0);
+    const struct test_generated generated = generated_runs(plan);
     uint32_t n_replaced = 0;
     for (size_t i = 0; i < plan->count; i++) {
         struct test_entry *entry = &plan->entries[i];
@@ -188,9 +238,9 @@ static void require_seeds(struct test_plan *plan)
             test_topics[entry->topic].kind != TOPIC_SCRIPTED) {
             continue;
         }
-        uint32_t all = test_required_seeds(&entry->scenario, false, false);
-        uint32_t kept = test_required_seeds(&entry->scenario, composed != NULL,
-                                            quiet != NULL);
+        uint32_t all =
+            test_required_seeds(&entry->scenario, (struct test_generated){0});
+        uint32_t kept = test_required_seeds(&entry->scenario, generated);
         entry->required_seeds =
             kept == 0 && find_running(plan, entry->topic, 1) == NULL ? 1 : kept;
         plan->required_runs += all;
@@ -199,16 +249,7 @@ static void require_seeds(struct test_plan *plan)
             entry->omission = OMITTED_FOR_COMPOSED;
         }
     }
-
-    if (quiet != NULL) {
-        uint32_t lap = quiet_lap(plan->target.compose_support);
-        quiet->required_seeds =
-            composed != NULL && lap < n_replaced ? lap : n_replaced;
-        n_replaced -= quiet->required_seeds;
-    }
-    if (composed != NULL) {
-        composed->required_seeds = n_replaced;
-    }
+    deal_seeds(plan, n_replaced);
 }
 
 static void record(const struct test_plan *plan, struct test_verdict *verdict)

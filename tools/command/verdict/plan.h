@@ -17,6 +17,8 @@ struct test_target {
     bool limits_commands;   /* Whether it declares "max_commands". */
     bool is_library;        /* Whether it is built on sim/library.h. */
     bool permits_wipes;     /* Whether a node may return with an empty disk. */
+    /* Whether an operator's requests may go to a node that does not lead. */
+    bool permits_any_node;
     const struct baseline *baseline; /* Its known defects, or NULL. */
 };
 
@@ -32,6 +34,9 @@ struct test_entry {
     bool has_run;           /* Whether this shard has made a required run. */
     bool has_reached_point; /* Whether a run did what the scenario is for. */
     bool has_failed;        /* Whether its latest run has ended at a failure. */
+    /* For quiet runs, the bit 1 << seed of each required seed that has passed
+     * without reaching its situation. */
+    uint64_t missed_seeds;
 };
 
 struct test_plan {
@@ -53,6 +58,10 @@ void test_plan_make(struct test_plan *plan, struct test_verdict *verdict);
 /* Returns why the target or --set rules the entry out, or TEST_NOT_OMITTED. */
 enum test_omission test_plan_check(const struct test_plan *plan,
                                    const struct test_entry *entry);
+
+/* Returns the quiet runs of a scenario with the rank TEST_QUIET. */
+struct quiet_runs test_quiet_runs(const struct test_plan *plan,
+                                  const struct test_scenario *scenario);
 
 /* Returns the path of a topic's scenario, to be freed. */
 char *test_plan_path(const struct test_plan *plan, uint32_t topic,

@@ -20,6 +20,8 @@ const struct test_omission_text test_omission_texts[TEST_OMISSIONS] = {
         {"cluster_size", "the node does not run in a cluster of that size"},
     [OMITTED_FOR_CALLS] =
         {"calls", "the node is not an adapter that lets such calls fail"},
+    [OMITTED_FOR_ANY_NODE] = {"any_node",
+                              "the node does not declare requests_at_any_node"},
     [OMITTED_FOR_UPGRADE] = {"upgrade", "the node has no new version"},
     [OMITTED_FOR_CORRUPTION] =
         {"corruption",

@@ -2,6 +2,7 @@
  * the situation that it is for. A Raft may be too quick or too slow for the
  * script's waits, so a scenario that has not gets other timings. */
 #include <cjson/cJSON.h>
+#include <inttypes.h>
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
@@ -10,6 +11,7 @@
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/scratch.h"
 #include "tools/command/cli/strvec.h"
+#include "tools/command/compose/quiet.h"
 #include "tools/command/report/points.h"
 #include "tools/command/runner/adapt.h"
 #include "tools/command/verdict/stage.h"
@@ -19,10 +21,22 @@ static const uint32_t percents[] = {100, 200, 50, 100};
 
 #define N_RETRIES (sizeof percents / sizeof *percents)
 
+/* A quiet run is retried with a seed that is larger by a multiple of this. */
+#define QUIET_SEED_STEP 1000000u
+
+#define MAX_QUIET_SEED 63u /* The largest that `missed_seeds` can hold. */
+
+/* What a retry is for. */
+struct retry {
+    size_t entry;  /* Its index in the plan. */
+    uint64_t seed; /* The seed that has chosen the scenario. */
+};
+
 struct retries {
     struct test_stage stage;
-    size_t *entries; /* For each item of the stage, its entry in the plan. */
-    size_t n_taken;  /* Outcomes so far; each item has one. */
+    struct retry *items; /* One for each item of the stage. */
+    size_t count, capacity;
+    size_t n_taken; /* Outcomes so far; each item has one. */
 };
 
 /* Returns whether each step of the script took place, unless it is optional. */
@@ -44,10 +58,34 @@ static bool has_followed_script(const struct test *test,
     return is_whole;
 }
 
-void test_note_point(struct test *test, size_t index,
+/* Each seed of a quiet run has a situation of its own. One that has failed is
+ * not retried. */
+static void note_quiet_run(const struct test_plan *plan,
+                           struct test_entry *entry, uint64_t seed,
+                           const struct outcome *outcome)
+{
+    static const enum point points[] = {[QUIET_ONLY_SCRIPT] = POINT_NONE,
+                                        [QUIET_INSTALL] = POINT_INSTALL,
+                                        [QUIET_TRUNCATION] = POINT_TRUNCATION};
+    enum point point =
+        points[quiet_point_of(test_quiet_runs(plan, &entry->scenario), seed)];
+    uint64_t needed = POINT_BIT(POINT_END_OF_SCRIPT) | POINT_BIT(point);
+    uint64_t bit = seed <= MAX_QUIET_SEED ? UINT64_C(1) << seed : 0;
+    entry->missed_seeds &= ~bit;
+    if (outcome->failure == NULL && (needed & ~outcome->points) != 0) {
+        entry->missed_seeds |= bit;
+    }
+}
+
+static void note_run(struct test *test, struct retry run,
                      const struct outcome *outcome)
 {
-    struct test_entry *entry = &test->plan.entries[index];
+    struct test_entry *entry = &test->plan.entries[run.entry];
+    if (entry->scenario.rank == TEST_QUIET) {
+        note_quiet_run(&test->plan, entry, run.seed, outcome);
+        return;
+    }
+
     enum point point = entry->scenario.point;
     bool counts =
         !outcome->was_idle && outcome->counts[RUN_COUNT_NO_LASTING_FAULT] == 0;
@@ -57,6 +95,12 @@ void test_note_point(struct test *test, size_t index,
         entry->has_reached_point || point == POINT_NONE ||
         (counts && (outcome->points & POINT_BIT(point)) != 0 &&
          has_followed_script(test, entry, outcome));
+}
+
+void test_note_point(struct test *test, size_t index,
+                     const struct outcome *outcome)
+{
+    note_run(test, (struct retry){index, outcome->seed}, outcome);
 }
 
 static bool misses_point(const struct test_entry *entry)
@@ -90,41 +134,65 @@ static bool take_retry(struct test_stage *self,
                        const struct outcome *outcome)
 {
     struct retries *retries = (struct retries *)self;
-    test_note_point(self->test, retries->entries[retries->n_taken++], outcome);
+    note_run(self->test, retries->items[retries->n_taken++], outcome);
     test_take_run(self->test, source, outcome);
     return true;
+}
+
+static void add_retry(struct retries *retries, struct retry retry,
+                      uint64_t run_seed, uint32_t percent)
+{
+    struct test *test = retries->stage.test;
+    const struct test_entry *entry = &test->plan.entries[retry.entry];
+    struct test_source source = {entry->topic, retry.entry,
+                                 .name = entry->scenario.name};
+    source.file = write_retimed(test, &source, retry.seed, percent);
+    source.topic = test_topic_of(TOPIC_FOLLOW_UP);
+    source.entry = 0;
+    if (source.file == NULL) {
+        test->end = DRIVER_GIVEN_UP;
+        return;
+    }
+    SIM_PUSH(retries->items, retries->count, retries->capacity, retry);
+    test_stage_add(&retries->stage, source, run_seed, 1);
 }
 
 /* Makes one more run of each scenario that misses its point. Returns whether
  * all of them were made. */
 static bool retry_all(struct test *test, size_t attempt)
 {
-    struct retries retries = {
-        test_stage_new(test, true),
-        sim_calloc(test->plan.count, sizeof *retries.entries), 0};
+    struct retries retries = {.stage = test_stage_new(test, true)};
     retries.stage.take = take_retry;
     for (size_t i = 0; i < test->plan.count && test->end == DRIVER_DONE; i++) {
         const struct test_entry *entry = &test->plan.entries[i];
-        struct test_source source = {entry->topic, i,
-                                     .name = entry->scenario.name};
-        uint64_t seed = entry->required_seeds + 1 + attempt;
         /* Other timings do not help against a known or allowed failure. */
-        if (!misses_point(entry) || entry->has_failed) {
-            continue;
+        if (misses_point(entry) && !entry->has_failed) {
+            uint64_t seed = entry->required_seeds + 1 + attempt;
+            add_retry(&retries, (struct retry){i, seed}, seed,
+                      percents[attempt]);
         }
-        source.file = write_retimed(test, &source, seed, percents[attempt]);
-        source.topic = test_topic_of(TOPIC_FOLLOW_UP);
-        source.entry = 0;
-        if (source.file == NULL) {
-            test->end = DRIVER_GIVEN_UP;
-        } else {
-            retries.entries[retries.stage.plan.n_items] = i;
-            test_stage_add(&retries.stage, source, seed, 1);
+        for (uint64_t seed = 1; seed <= MAX_QUIET_SEED; seed++) {
+            if ((entry->missed_seeds >> seed & 1) != 0) {
+                add_retry(&retries, (struct retry){i, seed},
+                          seed + (attempt + 1) * QUIET_SEED_STEP,
+                          percents[attempt]);
+            }
         }
     }
     bool is_done = test_stage_run(&retries.stage);
-    free(retries.entries);
+    free(retries.items);
     return is_done;
+}
+
+static void record_missed_seeds(struct test_verdict *verdict,
+                                const struct test_entry *entry)
+{
+    for (uint64_t seed = 1; seed <= MAX_QUIET_SEED; seed++) {
+        if ((entry->missed_seeds >> seed & 1) != 0) {
+            strvec_add(&verdict->missed_points, "%s --seed %" PRIu64,
+                       entry->scenario.name, seed);
+        }
+    }
 }
 
 void test_retry_points(struct test *test)
@@ -149,6 +217,7 @@ void test_retry_points(struct test *test)
             (entry->has_failed || !test_topics[entry->topic].needs_point)) {
             continue;
         }
+        record_missed_seeds(verdict, entry);
         if (misses_point(entry)) {
             strvec_add(&verdict->missed_points, "%s", entry->scenario.name);
         } else if (entry->has_run && test->budget.shards > 1) {

@@ -5,6 +5,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
+#include "tools/command/compose/quiet.h"
 
 /* What the first run of a scenario is worth, by its rank. */
 static const uint32_t worths[TEST_RANKS] = {
@@ -22,6 +23,8 @@ static const uint32_t worths[TEST_RANKS] = {
 #define COMPOSED_PERIOD 2u
 #define COMPOSED_PERIOD_OF_PROGRAM 1u
 #define QUIET_PERIOD 2u
+#define FAMILY_PERIOD 6u
+#define FAMILY_PERIOD_OF_PROGRAM 12u
 #define DENSE_PERIOD 5u
 #define UNLIMITED_PERIOD 10u
 #define SWARM_PERIOD 30u
@@ -62,7 +65,10 @@ static uint64_t price_of(const struct test_plan *plan, size_t index,
         return 0;
     }
     uint64_t wear = test_is_generated(scenario) ? seed : seed * seed;
-    return 1000 * wear * scenario->cost / worths[scenario->rank];
+    /* A further family of quiet runs is for a few defects that others miss. */
+    enum test_rank rank =
+        scenario->family == QUIET_RETURNS ? scenario->rank : TEST_UNIQUE;
+    return 1000 * wear * scenario->cost / worths[rank];
 }
 
 /* Returns the entry whose next required seed has the lowest price. */
@@ -135,7 +141,10 @@ static struct test_slice further_seeds(const struct test_plan *plan,
             is_program ? COMPOSED_PERIOD_OF_PROGRAM : COMPOSED_PERIOD;
     } else if (entry->scenario.rank == TEST_QUIET) {
         slice.first_seed = sim_max(slice.first_seed, first_seed);
-        slice.turns.period = QUIET_PERIOD;
+        slice.turns.period = entry->scenario.family == QUIET_RETURNS
+                                 ? QUIET_PERIOD
+                             : is_program ? FAMILY_PERIOD_OF_PROGRAM
+                                          : FAMILY_PERIOD;
     } else if (entry->scenario.rank == TEST_DENSE) {
         slice.first_seed = sim_max(slice.first_seed, first_seed);
         slice.turns.period = DENSE_PERIOD;

@@ -206,6 +206,8 @@ static void plan_scenarios(struct test *test)
         .limits_commands = limits.max_commands > 0,
         .baseline = &test->reference.baseline,
         .is_library = traits.uses_library_header,
+        .permits_any_node =
+            (type->permits & SIM_PERMITS_REQUESTS_AT_ANY_NODE) != 0,
         .permits_wipes = (type->permits & SIM_PERMITS_REUSED_IDS) != 0};
     test_plan_make(&test->plan, verdict);
 }

@@ -192,6 +192,7 @@ void test_take_run(struct test *test, const struct test_source *source,
             verdict->scope.untested &= ~(uint32_t)SCOPE_PROGRESS;
         }
         lines_add(&verdict->lines, &outcome->lines);
+        verdict->log_relations |= outcome->log_relations;
         for (size_t i = 0; i < RUN_COUNTS; i++) {
             /* A generated run tests much besides the fault that may stay. */
             bool needs_no_fault =
@@ -207,7 +208,10 @@ void test_take_run(struct test *test, const struct test_source *source,
     char *faults =
         kind == TOPIC_COMPOSED ? take_composed(test, outcome)
         : kind == TOPIC_QUIET
-            ? quiet_describe(test->plan.target.compose_support, outcome->seed)
+            ? quiet_describe(
+                  test_quiet_runs(&test->plan,
+                                  &test->plan.entries[source->entry].scenario),
+                  outcome->seed)
             : NULL;
     bool is_repeat = false;
     if (take_survived(test, source, outcome, faults)) {

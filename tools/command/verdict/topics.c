@@ -10,6 +10,8 @@
 #define UNIQUE .rank = TEST_UNIQUE
 #define REPLACED .composed_seeds = UINT32_MAX
 #define QUIET(seeds) .quiet_seeds = (seeds)
+#define FAMILIES(seeds) .family_seeds = (seeds)
+#define FAMILY(name) .rank = TEST_QUIET, .family = QUIET_##name, .min_nodes = 3
 #define UNLIMITED .is_unlimited = true
 #define ONCE .seeds = 1
 #define TWICE .seeds = 2
@@ -33,7 +35,7 @@ const struct test_topic test_topics[] = {
      .about = "A minority crashes and stays down.",
      .proves_tolerance = true,
      SCENARIOS({"followers-down", 14, FOR(COMMIT), REPLACED},
-               {"leader-down", 6, FOR(NEW_LEADER)},
+               {"leader-down", 6, FOR(NEW_LEADER), FAMILIES(1)},
                {"followers-down-long", 17, FOR(COMMIT), ON(3)})},
     {.name = "minority-cut-off",
      .about = "A minority is cut off and stays so.",
@@ -47,7 +49,7 @@ const struct test_topic test_topics[] = {
                {"leader-slow", 7, FOR(COMMIT), ONCE})},
     {.name = "catch-up",
      .about = "Followers miss many entries and have to catch up.",
-     SCENARIOS({"catch-up", 13, FOR(CATCH_UP), ONCE, WITH_STATE},
+     SCENARIOS({"catch-up", 13, FOR(CATCH_UP), ONCE, WITH_STATE, FAMILIES(1)},
                {"minority-changes", 6, FOR(CATCH_UP), TWICE, QUIET(1)},
                {"slow-install", 8, FOR(INSTALL),
                 .needs = SIM_FEATURE_SNAPSHOTS | SIM_FEATURE_PRE_VOTE |
@@ -69,7 +71,8 @@ const struct test_topic test_topics[] = {
          {"replication", 15, FOR(COMMIT), ONCE, REPLACED},
          {"own-service", 17, FOR(TRUNCATION), SERVICE, UNIQUE,
           .composed_seeds = 2},
-         {"stale-entries", 5, FOR(TRUNCATION), ON(3), UNIQUE, WITH_STATE},
+         {"stale-entries", 5, FOR(TRUNCATION), ON(3), UNIQUE, WITH_STATE,
+          FAMILIES(1)},
          {"request-relayed", 5, FOR(NEW_LEADER), SERVICE, ON(3), UNIQUE})},
     {.name = "partitions",
      .about = "The network splits, so logs diverge and have to be repaired.",
@@ -98,7 +101,7 @@ const struct test_topic test_topics[] = {
      .about = "Disks are slow, hang and fail, and crashes tear writes.",
      SCENARIOS({"disks", 16, FOR(COMMIT), ONCE},
                {"files", 19, FOR(RESTART), .needs = SIM_FEATURE_FILES, TWICE,
-                UNIQUE})},
+                UNIQUE, FAMILIES(1)})},
     {.name = "determinism",
      .about = "A run is made twice and compared step by step.",
      SCENARIOS({"determinism", 6, FOR(RESTART), ONCE}),
@@ -120,13 +123,13 @@ const struct test_topic test_topics[] = {
      .owned_checks = {"settings_obeyed.pre_vote_ignored",
                       "settings_obeyed.pre_vote_disturbs",
                       "settings_obeyed.pre_vote_misleads"},
-     SCENARIOS({"pre-vote", 15, FOR(COMMIT)})},
+     SCENARIOS({"pre-vote", 15, FOR(COMMIT), FAMILIES(1)})},
     {.name = "check-quorum",
      .about = "Leaders lose their majority and have to step down.",
      .needs = SIM_FEATURE_CHECK_QUORUM,
      .owned_checks = {"settings_obeyed.quorum_not_checked",
                       "settings_obeyed.steps_down_without_cause"},
-     SCENARIOS({"check-quorum", 14, FOR(NEW_LEADER)})},
+     SCENARIOS({"check-quorum", 14, FOR(NEW_LEADER), FAMILIES(1)})},
     {.name = "snapshots",
      .about = "Logs are compacted, and nodes crash while they send or store "
               "snapshots.",
@@ -164,7 +167,7 @@ const struct test_topic test_topics[] = {
      .about = "Members are added and removed one at a time, under faults.",
      .needs = MEMBERS,
      SCENARIOS(
-         {"members", 17, FOR(CHANGE), QUIET(1)},
+         {"members", 17, FOR(CHANGE), QUIET(1), FAMILIES(1)},
          {"lost-change", 7, FOR(TRUNCATION), ON(3), UNIQUE, WITH_STATE},
          {"learner-returns", 15, FOR(COMMIT), ON(4), WITH_STATE},
          {"refused-requests", 12, FOR(COMMIT), ON(4), UNIQUE, WITH_STATE}),
@@ -173,8 +176,9 @@ const struct test_topic test_topics[] = {
     {.name = "joint-consensus",
      .about = "Several members change at once, under faults.",
      .needs = MEMBERS | SIM_FEATURE_JOINT,
-     SCENARIOS({"joint-consensus", 19, FOR(JOINT)},
-               {"joint-minority", 60, FOR(JOINT), .min_nodes = 4})},
+     SCENARIOS(
+         {"joint-consensus", 19, FOR(JOINT)},
+         {"joint-minority", 60, FOR(JOINT), .min_nodes = 4, FAMILIES(1)})},
     {.name = "witnesses",
      .about = "One voter stores no commands, while the others crash and are "
               "cut off.",
@@ -211,7 +215,7 @@ const struct test_topic test_topics[] = {
      .about = "The power fails, and what was written without fsync is lost.",
      .needs = SIM_FEATURE_FILES,
      SCENARIOS(
-         {"unsynced", 16, FOR(RESTART), UNIQUE},
+         {"unsynced", 16, FOR(RESTART), UNIQUE, FAMILIES(1)},
          {"acknowledged-unsynced", 14, FOR(COMMIT), UNIQUE, WITHOUT_STATE}),
      .note = "In this run, the power failed, which loses what was written "
              "without fsync, and closes no connection."},
@@ -252,7 +256,14 @@ const struct test_topic test_topics[] = {
      .kind = TOPIC_QUIET,
      .about = "One node is away and returns, and the cluster then has to "
               "depend on it.",
-     SCENARIOS({"quiet", 7, .rank = TEST_QUIET, ON(3)})},
+     SCENARIOS({"quiet", 7, .rank = TEST_QUIET, ON(3)},
+               {"quiet-logs", 5, FAMILY(LOGS), WITH_STATE},
+               {"quiet-partitions", 5, FAMILY(PARTITIONS), WITH_STATE},
+               {"quiet-restarts", 7, FAMILY(RESTARTS)},
+               {"quiet-replies", 4, FAMILY(REPLIES)},
+               {"quiet-roles", 5, .rank = TEST_QUIET, .family = QUIET_ROLES,
+                .min_nodes = 5, .needs = MEMBERS, WITH_STATE},
+               {"quiet-requests", 5, FAMILY(REQUESTS), WITH_STATE})},
     {.name = "follow-up",
      .kind = TOPIC_FOLLOW_UP,
      .about = "Runs that broke a rule are attacked, to see whether that does "
@@ -287,7 +298,7 @@ bool test_is_generated(const struct test_scenario *scenario)
 }
 
 uint32_t test_required_seeds(const struct test_scenario *scenario,
-                             bool has_composed_runs, bool has_quiet_runs)
+                             struct test_generated generated)
 {
     bool is_fixed =
         scenario->min_nodes > 0 && scenario->min_nodes == scenario->max_nodes;
@@ -295,8 +306,9 @@ uint32_t test_required_seeds(const struct test_scenario *scenario,
                      : is_fixed                     ? 1
                      : scenario->rank == TEST_DENSE ? 6
                                                     : 3;
-    uint64_t replaced = has_composed_runs ? scenario->composed_seeds : 0;
-    replaced += has_quiet_runs ? scenario->quiet_seeds : 0;
+    uint64_t replaced = generated.has_composed ? scenario->composed_seeds : 0;
+    replaced += generated.has_quiet ? scenario->quiet_seeds : 0;
+    replaced += generated.has_families ? scenario->family_seeds : 0;
     return seeds > replaced ? seeds - (uint32_t)replaced : 0;
 }
 

@@ -7,6 +7,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "tools/command/compose/quiet.h"
 #include "tools/command/report/points.h"
 
 #define TEST_MAX_TOPICS 40u           /* Upper bound on test_n_topics. */
@@ -43,10 +44,10 @@ struct test_scenario {
     /* Number of seeds that a pass requires. The default is 1 for a fixed size,
      * 6 for a dense scenario, and otherwise 3. */
     uint32_t seeds;
-    /* The most of those seeds that composed runs replace, because they find the
-     * same defects, and those that quiet runs replace. A test without such runs
-     * replaces none. */
-    uint32_t composed_seeds, quiet_seeds;
+    /* The most of those seeds that each kind of generated run replaces, because
+     * it finds the same defects. A test without such runs replaces none. */
+    uint32_t composed_seeds, quiet_seeds, family_seeds;
+    enum quiet_family family; /* With the rank TEST_QUIET, which runs it has. */
     bool is_unlimited;     /* Whether a long test runs ever more seeds of it. */
     bool has_large_values; /* Whether values have TEST_LARGE_VALUE_BYTES. */
     enum point point;      /* The situation that it is for. */
@@ -99,9 +100,17 @@ const char *test_topic_folder(uint32_t topic);
 /* Returns whether each seed makes another scenario of it. */
 bool test_is_generated(const struct test_scenario *scenario);
 
+/* The generated runs that a test has. */
+struct test_generated {
+    bool has_composed, has_quiet;
+    bool has_families; /* The families of quiet runs after the first. */
+};
+
+#define TEST_ALL_GENERATED ((struct test_generated){true, true, true})
+
 /* Returns how many seeds of the scenario a pass requires. */
 uint32_t test_required_seeds(const struct test_scenario *scenario,
-                             bool has_composed_runs, bool has_quiet_runs);
+                             struct test_generated generated);
 
 /* Returns how many seeds the swarm `name` runs before another scenario. */
 uint32_t test_swarm_batch_size(const char *name);

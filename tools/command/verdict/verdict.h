@@ -47,6 +47,7 @@ enum test_omission {
     OMITTED_FOR_OWN_LEASES,   /* It cannot control the node's lease reads. */
     OMITTED_FOR_CLUSTER_SIZE, /* The Raft cannot run with that many nodes. */
     OMITTED_FOR_CALLS,        /* No adapter lets such calls fail. */
+    OMITTED_FOR_ANY_NODE,     /* Only a leader may get requests. */
     OMITTED_FOR_UPGRADE,      /* The node has no version to upgrade to. */
     OMITTED_FOR_CORRUPTION,   /* The node does not detect corruption. */
     OMITTED_FOR_BASELINE,     /* The baseline is older than it. */
@@ -80,6 +81,7 @@ struct test_verdict {
     uint32_t unchecked; /* Bit mask of the properties that cannot be checked. */
     /* The Raft's own timeout, if scenarios' times were scaled to it; or 0. */
     uint64_t election_timeout_us;
+    uint64_t log_relations; /* Those reached: see sim/coverage/relations.h. */
     bool cuts_commands;     /* Whether its adapter truncates large values. */
     bool limits_values;     /* Whether it declares a size limit under 40 KiB. */
     bool rules;             /* Whether a deviation fails the test (--rules). */

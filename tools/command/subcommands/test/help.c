@@ -160,7 +160,7 @@ const struct help_section test_page[] = {
 
 static void add_scenario(struct sim_text *text, struct test_scenario scenario)
 {
-    uint32_t seeds = test_required_seeds(&scenario, true, true);
+    uint32_t seeds = test_required_seeds(&scenario, TEST_ALL_GENERATED);
     if (seeds == 0) {
         return;
     }

@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/check/checker.h"
 #include "sim/check/checks.h"
+#include "sim/coverage/relations.h"
 #include "sim/faults/asks.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/strvec.h"
@@ -68,6 +69,37 @@ static void add_late_campaigns(struct sim_text *text,
             "Remark: in %s, a working majority "
             "without a leader began no term for five election timeouts.",
             sim_count(count, "run").text);
+    }
+}
+
+static void add_held_partitions(struct sim_text *text,
+                                const struct test_verdict *verdict)
+{
+    uint64_t count = test_sum(verdict->counts[RUN_COUNT_HELD]);
+    if (count > 0) {
+        sim_text_add(
+            text,
+            "Remark: in %s without check quorum, a leader that reached "
+            "no majority kept a connected majority from committing.",
+            sim_count(count, "run").text);
+    }
+}
+
+/* Names what no follower was sent, if raftsim can read the messages. */
+static void add_log_relations(struct sim_text *text,
+                              const struct test_verdict *verdict)
+{
+    bool has_snapshots = (verdict->lacks & SIM_FEATURE_SNAPSHOTS) == 0;
+    uint32_t count = SIM_RELATION_COUNT / (has_snapshots ? 1 : 2);
+    for (uint32_t i = 0; verdict->log_relations != 0 && i < count; i++) {
+        if ((verdict->log_relations >> i & 1) == 0) {
+            sim_text_add(text, "%s%s",
+                         text->size == 0 ? "No leader sent " : ", or ",
+                         sim_relation_text(i).text);
+        }
+    }
+    if (text->size > 0) {
+        sim_text_put(text, ".");
     }
 }
 
@@ -155,7 +187,11 @@ struct strvec test_caveats(const struct test_verdict *verdict,
     flush_caveat(&caveats, &text);
     add_refused_changes(&text, verdict);
     flush_caveat(&caveats, &text);
+    add_log_relations(&text, verdict);
+    flush_caveat(&caveats, &text);
     add_late_campaigns(&text, verdict);
+    flush_caveat(&caveats, &text);
+    add_held_partitions(&text, verdict);
     flush_caveat(&caveats, &text);
     add_unchecked_properties(&text, verdict);
     flush_caveat(&caveats, &text);
@@ -387,6 +423,8 @@ void test_print_scope_briefly(const struct test_verdict *verdict, FILE *out)
     add_refused_changes(&text, verdict);
     test_print_paragraph(&text, 0, out);
     add_late_campaigns(&text, verdict);
+    test_print_paragraph(&text, 0, out);
+    add_held_partitions(&text, verdict);
     test_print_paragraph(&text, 0, out);
     add_unparsed_reads(&text, verdict);
     test_print_paragraph(&text, 0, out);

@@ -1,0 +1,116 @@
+The further families of quiet runs. tests/search has the defects that they find in a whole test.
+
+  $ careful() {
+  >   mkdir -p $1/tests/nodes && cp -r ../tests/nodes/careful $1/tests/nodes
+  >   [ -z "$2" ] || patch -s -p1 -d $1 <../tests/search/patches/$2.patch
+  >   sed -i "$3" $1/tests/nodes/careful/*.c
+  >   cc -g -shared -fPIC -I"$(raftsim --includedir)" $1/tests/nodes/careful/*.c -o $1.so
+  > }
+  $ bridge() {
+  >   scenario '"nodes": 5, "workload": {"clients": 0}, "expect": {"despite_faults": true},
+  >     "faults": [{"at": "0s", "expire_timer": 1}, {"at": "200ms", "mesh": [[1, 2], [2, 3], [2, 4], [3, 4]]}]' >bridge.json
+  >   raftsim run bridge.json "$@" | unwrap |
+  >     pick -o 'A majority never[a-z ]*|appended no command|kept its followers|after one commit|(AS EXPECTED|FAILED)'
+  > }
+
+## The library survives each family with each pair of settings, and keeps the rules (all)
+
+  $ for family in logs partitions restarts replies roles requests; do
+  >   raftsim sweep test/quiet-$family --seeds 1..372 --rules -q 2>/dev/null | tail -n 1
+  > done | uniq -c | squeeze
+  6 PASSED: 372 runs (raftsim's built-in library)
+
+## Their runs last until the scripts are over (all)
+
+  $ for family in logs restarts replies roles requests; do raftsim run test/quiet-$family --seeds 1..30 --json; done | python3 -c "
+  > import json, sys
+  > runs = [json.loads(line) for line in sys.stdin]
+  > cut = [run for run in runs if any('/faults/' in str(remark) and 'never happened' in remark['text'] for remark in run['remarks'])]
+  > print(len(runs), len(cut) < 15)"
+  150 True
+
+## A follower's log gets each relation to what it is sent (all)
+
+  $ for seed in $(seq 112); do raftsim run test/quiet-logs --seed $seed --situations; done | grep 'whose entry has' | sort -u | wc -l
+  18
+
+A test names the relations that none of its runs has reached.
+
+  $ raftsim test --runs 1 -v 2>/dev/null | unwrap | pick -o 'a snapshot for a longer log whose entry has a later term'
+  a snapshot for a longer log whose entry has a later term
+
+## In a partial partition, each Raft is held to what its settings guarantee
+
+With both settings, the majority has to work. With neither, it has to commit once. With pre-vote alone, it may stall.
+
+  $ bridge
+  AS EXPECTED
+  $ bridge --set raft.pre_vote=false --set raft.check_quorum=false
+  after one commit
+  AS EXPECTED
+  $ bridge --set raft.pre_vote=false
+  after one commit
+  AS EXPECTED
+  $ bridge --set raft.check_quorum=false
+  kept its followers
+  AS EXPECTED
+
+## A leader that takes no commands has to let its followers go (all)
+
+  $ careful lonely lonely-leader; bridge --node ./lonely.so
+  A majority never commits in a partial partition
+  appended no command
+  FAILED
+  $ careful mended lonely-leader-mended; bridge --node ./mended.so
+  after one commit
+  AS EXPECTED
+
+If it goes on taking them, it is the Raft of the paper's section 6. That gives only a remark, unless it declares check quorum.
+
+  $ takes='s/!is_heard(raft, 2 \* raft->timeout_us)/false/'
+  $ careful paper lonely-leader "$takes"; bridge --node ./paper.so
+  kept its followers
+  AS EXPECTED
+  $ careful declares lonely-leader "$takes; s/type.features = /&SIM_FEATURE_CHECK_QUORUM | /"; bridge --node ./declares.so
+  A majority never commits in a partial partition
+  FAILED
+
+A Raft that does not recover for another reason fails too. Here, no server votes again once it has an entry.
+
+  $ careful faithful lonely-leader-mended 's/!message->ok && has_leader/(has_leader || raft->last_index > 0)/'
+  $ bridge --node ./faithful.so
+  A majority never commits in a partial partition
+  FAILED
+
+## Requests reach a node that does not lead only if its adapter asks for that (all)
+
+  $ aborts='/^uint64_t raft_change/{n;s/$/ if (raft->state != LEADER) abort();/}'
+  $ careful open '' "$aborts"; careful screened '' "$aborts; /REQUESTS_AT_ANY_NODE/d"
+  $ scenario '"nodes": 5, "members": [1, 2, 3], "faults": [{"at": "500ms", "add": 5, "ask": 4, "optional": true}]' >ask.json
+  $ raftsim run ask.json --node ./open.so 2>&1 | pick -o 'SIGABRT' | uniq
+  SIGABRT
+  $ raftsim run ask.json --node ./screened.so --strict | unwrap | pick -o 'did not reach the code of node 4|SIM_PERMITS_[A-Z_]*' | sort -u
+  SIM_PERMITS_REQUESTS_AT_ANY_NODE
+  did not reach the code of node 4
+  $ for node in open screened; do
+  >   raftsim test --node ./$node.so --runs required --stop-after 1 --no-shrink 2>/dev/null | pick -o '^(PASSED|FAILED)'
+  > done
+  FAILED
+  PASSED
+
+## The kit for Python does the same (all)
+
+  $ cp ../tests/python/*.py . && sed -i 's/^        return self.raft.change/        print("asked a", self.raft.role)\n&/' changing.py
+  $ raftsim run test/quiet-requests --portable --node changing.py --trace - | pick -o 'asked a follower' | uniq
+  asked a follower
+  $ sed -i 's/, "requests_at_any_node"//' changing.py
+  $ raftsim run test/quiet-requests --portable --node changing.py --details | unwrap | pick -o 'did not reach the code|AS EXPECTED'
+  did not reach the code
+  AS EXPECTED
+
+## A family is named only beside compose_quiet
+
+  $ echo '{"compose_quiet": true, "quiet_family": "log"}' >a.json; refused raftsim check a.json | pick -o '"log" is not known'
+  "log" is not known
+  $ echo '{"quiet_family": "logs"}' >b.json; refused raftsim check b.json | pick -o 'write it beside "compose_quiet": true'
+  write it beside "compose_quiet": true
