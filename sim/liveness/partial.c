@@ -3,7 +3,9 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "sim/base/numbers.h"
 #include "sim/base/text.h"
+#include "sim/base/versions.h"
 #include "sim/check/checks.h"
 #include "sim/clients/clients.h"
 #include "sim/clients/probe.h"
@@ -19,6 +21,10 @@
 #define WAIT_TIMEOUTS 50u
 #define HELD_TIMEOUTS 10u
 
+/* A leader may repair a log by one entry in each round trip (paper, Figure 2),
+ * and its successor begins again. So many entries fit between two campaigns. */
+#define MAX_LAG_ENTRIES 4u
+
 static uint64_t timeouts_us(const struct sim_cluster *cluster, uint32_t count)
 {
     return count * cluster->scenario->raft.election_timeout_max_us;
@@ -29,9 +35,27 @@ static bool can_check(const struct sim_progress *progress)
     const struct sim_cluster *cluster = progress->cluster;
     struct sim_tolerance tolerance = progress->tolerance;
     return cluster->scenario->expect.despite_faults && cluster->knows_leaders &&
+           sim_version_has(cluster->version, SIM_SINCE_LASTING_FAULTS) &&
            !cluster->traits.hides_log && !cluster->traits.hides_commits &&
            sim_majority_is_partly_connected(cluster, tolerance.injector) &&
            !sim_majority_tolerates_faults(&tolerance);
+}
+
+/* Returns whether a node that reaches a majority may lack many entries of
+ * another such node. */
+static bool are_logs_apart(const struct sim_cluster *cluster)
+{
+    uint64_t longest = 0;
+    uint64_t shared = UINT64_MAX;
+    for (uint32_t node = 1; node <= cluster->n; node++) {
+        const struct sim_view *view = &cluster->machines[node].view;
+        if (sim_cluster_runs(cluster, node) &&
+            sim_majority_is_reached_by(cluster, node)) {
+            longest = sim_max(longest, view->last.index);
+            shared = sim_min(shared, view->commit_index);
+        }
+    }
+    return longest - sim_min(shared, longest) > MAX_LAG_ENTRIES;
 }
 
 /* A Raft without a no-op commits nothing unless its leader gets a command. */
@@ -121,6 +145,9 @@ static enum sim_partial_state go_on(struct sim_partial *partial,
     }
 
     ask_leader(partial, progress);
+    partial->had_connected_leader |=
+        partial->leader != SIM_NONE &&
+        sim_majority_is_reached_by(cluster, partial->leader);
     if (is_held(partial, cluster) &&
         may_stay_leader(cluster, partial->leader)) {
         return SIM_PARTIAL_HELD;
@@ -129,7 +156,10 @@ static enum sim_partial_state go_on(struct sim_partial *partial,
         timeouts_us(cluster, WAIT_TIMEOUTS)) {
         return SIM_PARTIAL_WAITS;
     }
-    if (cluster->checker != NULL) {
+    /* The leaders may have spent the time on a follower that was far behind. */
+    bool may_repair_logs =
+        partial->were_logs_apart && partial->had_connected_leader;
+    if (cluster->checker != NULL && !may_repair_logs) {
         fail(partial, progress);
     }
     return SIM_PARTIAL_OVER;
@@ -142,6 +172,8 @@ bool sim_partial_look(struct sim_partial *partial,
     if (partial->state == SIM_PARTIAL_NOT_BEGUN) {
         partial->since_us = cluster->now_us;
         partial->committed = cluster->committed;
+        partial->were_logs_apart =
+            can_check(progress) && are_logs_apart(cluster);
     }
     partial->until_us = cluster->now_us;
     partial->state = go_on(partial, progress);

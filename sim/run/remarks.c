@@ -226,9 +226,7 @@ void sim_simulation_remark(struct sim_simulation *simulation,
         sim_remarks_add(remarks, SIM_REMARK_NOT_HEARD, "/duration",
                         "no write was answered with OK in this time, so no "
                         "fault met a cluster that was seen to work");
-    } else if (simulation->result.no_fault_stayed &&
-               simulation->partial.state != SIM_PARTIAL_COMMITTED &&
-               !simulation->result.was_held) {
+    } else if (simulation->result.no_fault_stayed) {
         sim_remarks_add(
             remarks, SIM_REMARK_NEVER_STRUCK, "/expect/despite_faults",
             "no fault stayed to the end, because there was none, or "

@@ -132,7 +132,7 @@ Releases wrote no version into a scenario that they shrank with an adapter. Such
   >   raftsim shrink $age.json --node etcd -j 1 -o small-$age.json >out 2>&1
   >   pick -o '"machine_version": [0-9]+' <small-$age.json
   > done
-  "machine_version": 8
+  "machine_version": 9
   "machine_version": 6
 
 ## A failure of a release replays without them (all)

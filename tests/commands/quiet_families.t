@@ -13,7 +13,7 @@ The further families of quiet runs. tests/search has the defects that they find 
   >     pick -o 'A majority never[a-z ]*|appended no command|kept its followers|after one commit|(AS EXPECTED|FAILED)'
   > }
 
-## The library survives each family with each pair of settings, and keeps the rules (all)
+## The built-in Raft survives each family with each pair of settings, and keeps the rules (all)
 
   $ for family in logs partitions restarts replies roles requests; do
   >   raftsim sweep test/quiet-$family --seeds 1..372 --rules -q 2>/dev/null | tail -n 1
@@ -54,6 +54,35 @@ With both settings, the majority has to work. With neither, it has to commit onc
   $ bridge --set raft.check_quorum=false
   kept its followers
   AS EXPECTED
+
+A failure of such a run repeats, and `--strict` does not accept the stall.
+
+  $ bridge --set raft.pre_vote=false --set expect.commits_at_least=1000 --failures saved >/dev/null
+  [1]
+  $ raftsim replay saved --search 0 --json | pick -o '"same_hash":true'
+  "same_hash":true
+  [1]
+  $ bridge --set raft.check_quorum=false --strict >/dev/null
+  [1]
+
+## No commit is required while a follower of the majority is far behind (all)
+
+Nodes 4 and 5 depose each leader before node 3 has caught up.
+
+  $ echo '{"nodes": 5, "duration": "11s", "network": {"delay": "10ms"}, "expect": {"despite_faults": true, "progress_within": "600s"},
+  >   "raft": {"pre_vote": false, "check_quorum": false, "max_entries_per_message": 1, "max_inflight_messages": 1},
+  >   "faults": [{"at": "0s", "expire_timer": 1}, {"at": "200ms", "isolate": 3}, {"at": "10s", "heal": "network"},
+  >     {"at": "10s", "mesh": [[1, 2], [1, 3], [2, 3], [3, 4], [3, 5]]}]}' >behind.json
+  $ raftsim sweep behind.json --seeds 1..3 -q 2>/dev/null | pick -o '^(PASSED|FAILED)'
+  PASSED
+
+A majority that elects no leader has no such excuse.
+
+  $ careful faithful lonely-leader-mended 's/!message->ok && has_leader/(has_leader || raft->last_index > 0)/'
+  $ bridge --node ./faithful.so --set workload.clients=8 --set workload.sessions=false
+  A majority never commits in a partial partition
+  FAILED
+  [1]
 
 ## A leader that takes no commands has to let its followers go (all)
 
@@ -97,6 +126,9 @@ A Raft that does not recover for another reason fails too. Here, no server votes
   > done
   FAILED
   PASSED
+  $ raftsim test --node ./screened.so --runs 1 -v 2>/dev/null | unwrap | pick -o 'does not declare requests_at_any_node'
+  does not declare requests_at_any_node
+  [1]
 
 ## The kit for Python does the same (all)
 

@@ -19,7 +19,7 @@ In lost.json, the first requests of all nodes are lost. `rate` gives the saved f
 
 ## A frequent stall gets its rate even from a short test, and is then fixed (all)
 
-  $ raftsim test --node ./stalls.so --runs 20 --stop-after 1 --no-shrink -j 1 -f f 2>/dev/null | pick -o '^STALLS' | uniq
+  $ raftsim test --node ./stalls.so --runs required --stop-after 1 --no-shrink -j 1 -f f 2>/dev/null | pick -o '^STALLS' | uniq
   STALLS
   [1]
   $ answer f --node ./stalls.so
@@ -32,7 +32,7 @@ In lost.json, the first requests of all nodes are lost. `rate` gives the saved f
 
 The example declares no timeouts, so `test` measures them for the rate.
 
-  $ raftsim test --node ./stalls.so --runs 20 --stop-after 1 --no-shrink -j 1 -f tested >/dev/null 2>&1
+  $ raftsim test --node ./stalls.so --runs required --stop-after 1 --no-shrink -j 1 -f tested >/dev/null 2>&1
   [1]
   $ timeouts=$(sed -n 's/.*"rate".*"timeouts_us": \([0-9]*\).*/\1/p' tested/*.json)
   $ save; rate 5 5 "$timeouts"
@@ -71,7 +71,7 @@ Shorter ones are no fix either.
 
   $ own='s/raft->config.election_timeout_us/500000/'
   $ build stalls "$stalls; $own"; build mended "$own"
-  $ raftsim test --node ./stalls.so --runs 20 --stop-after 1 --no-shrink -j 1 -f f 2>/dev/null | pick -o '^STALLS' | uniq
+  $ raftsim test --node ./stalls.so --runs required --stop-after 1 --no-shrink -j 1 -f f 2>/dev/null | pick -o '^STALLS' | uniq
   STALLS
   [1]
   $ answer f --node ./mended.so

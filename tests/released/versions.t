@@ -1,5 +1,5 @@
-Each row of sim/base/versions.def names a stored failure that needs the earlier behaviour. ad474e2a
-wrote those in versions/, and imitated the version that their scenario names.
+Each row of sim/base/versions.def names a stored failure that needs the earlier behaviour. e927cb26
+wrote the one of version 8. ad474e2a wrote the others in versions/, and imitated the version that their scenario names.
 
   $ released=../tests/released
   $ rows() { sed -n 's/^CHANGE(\(.*\))$/\1/p' ../tools/../sim/base/versions.def | tr -d '",'; }
@@ -48,6 +48,11 @@ replay_outdated.t tests what raftsim says about those.
 
   $ shows='"end":"same"'
   $ cp $released/failing.sh .; needs PROGRAM_CHECKS 'sh failing.sh exit'
+
+## A partial partition used to heal at once (all)
+
+  $ cc -shared -fPIC -I"$(raftsim --includedir)" $released/ad474e2a/adapter/*.c -o my.so
+  $ needs LASTING_FAULTS ./my.so
 
 ## What a native server can see (all)
 

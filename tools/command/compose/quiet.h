@@ -42,14 +42,15 @@ struct quiet_runs {
     uint64_t support; /* As compose_support() gives it. */
 };
 
-/* Returns the family that this value of "compose_quiet" names, or else
- * QUIET_FAMILIES. The first family has no name, and is chosen by `true`. */
+/* Returns the family that this value of "quiet_family" names, or else
+ * QUIET_FAMILIES. The first family has no name. */
 enum quiet_family quiet_family_named(const char *name);
 
 /* Returns the number of seeds in a lap, which is at least 1. */
 uint32_t quiet_lap(struct quiet_runs runs);
 
-/* Returns how many of the first seeds a pass requires, which may be none. */
+/* Returns how many of the first seeds a pass requires. That is 0 only if the
+ * node supports no run of the family. */
 uint32_t quiet_n_required(struct quiet_runs runs);
 
 /* Returns the scenario of `seed` in JSON, to be freed. */

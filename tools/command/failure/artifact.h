@@ -6,7 +6,8 @@
  *   revision           the commit that it was built from, if that is known
  *   file, seed         the scenario's path, and the seed
  *   node               the Raft, unless that is the built-in one
- *   machine_version    with "node": the version of the simulated machine
+ *   machine_version    the version of the simulated machine; up to 1.2.0, only
+ *                      with "node"
  *   binary             the node's build, if its program names one
  *   max_steps, max_time_us  the run's limits, if it had any
  *   failure            "what", "check", "kind", "rule" and "site" (failure.h),

@@ -254,9 +254,9 @@ static void put_header(struct sim_json_writer *writer, const char *file,
     if (!node_is_builtin(options->node)) {
         sim_json_put_text(writer, "node",
                           server->name != NULL ? server->name : options->node);
-        sim_json_put_number(writer, "machine_version", SIM_LATEST_VERSION);
         put_exemptions(writer, limits->node_type);
     }
+    sim_json_put_number(writer, "machine_version", SIM_LATEST_VERSION);
     if (program_declared(limits->node_type).binary != NULL) {
         sim_json_put_text(writer, "binary",
                           program_declared(limits->node_type).binary);

@@ -119,6 +119,10 @@ static enum test_omission check_script(const struct test_target *target,
     if (scenario->family == QUIET_REQUESTS && !target->permits_any_node) {
         return OMITTED_FOR_ANY_NODE;
     }
+    if (scenario->family == QUIET_ROLES &&
+        (target->compose_support & COMPOSE_FIVE_NODES) == 0) {
+        return OMITTED_FOR_CLUSTER_SIZE;
+    }
     if (scenario->has_large_values && target->cuts_large_values) {
         return OMITTED_FOR_VALUE_SIZE;
     }

@@ -11,7 +11,7 @@
 #define REPLACED .composed_seeds = UINT32_MAX
 #define QUIET(seeds) .quiet_seeds = (seeds)
 #define FAMILIES(seeds) .family_seeds = (seeds)
-#define FAMILY(name) .rank = TEST_QUIET, .family = QUIET_##name, .min_nodes = 3
+#define FAMILY(name) .rank = TEST_QUIET, .family = QUIET_##name, ON(3)
 #define UNLIMITED .is_unlimited = true
 #define ONCE .seeds = 1
 #define TWICE .seeds = 2
@@ -261,8 +261,7 @@ const struct test_topic test_topics[] = {
                {"quiet-partitions", 5, FAMILY(PARTITIONS), WITH_STATE},
                {"quiet-restarts", 7, FAMILY(RESTARTS)},
                {"quiet-replies", 4, FAMILY(REPLIES)},
-               {"quiet-roles", 5, .rank = TEST_QUIET, .family = QUIET_ROLES,
-                .min_nodes = 5, .needs = MEMBERS, WITH_STATE},
+               {"quiet-roles", 5, FAMILY(ROLES), .needs = MEMBERS, WITH_STATE},
                {"quiet-requests", 5, FAMILY(REQUESTS), WITH_STATE})},
     {.name = "follow-up",
      .kind = TOPIC_FOLLOW_UP,

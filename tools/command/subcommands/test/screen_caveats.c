@@ -124,6 +124,18 @@ static void add_refused_changes(struct sim_text *text,
                        "adding a removed server again");
 }
 
+static void add_screened_requests(struct sim_text *text,
+                                  const struct test_verdict *verdict)
+{
+    uint32_t requests = SIM_FEATURE_MEMBERS | SIM_FEATURE_TRANSFER;
+    if ((requests & ~verdict->lacks) != 0 &&
+        test_omits(verdict, test_topic_of(TOPIC_QUIET), OMITTED_FOR_ANY_NODE)) {
+        sim_text_put(
+            text, "Requests at nodes that do not lead were not tested, because "
+                  "the node does not declare requests_at_any_node.");
+    }
+}
+
 static void add_set_options(struct sim_text *text,
                             const struct test_verdict *verdict)
 {
@@ -186,6 +198,8 @@ struct strvec test_caveats(const struct test_verdict *verdict,
     add_missed_points(&text, verdict);
     flush_caveat(&caveats, &text);
     add_refused_changes(&text, verdict);
+    flush_caveat(&caveats, &text);
+    add_screened_requests(&text, verdict);
     flush_caveat(&caveats, &text);
     add_log_relations(&text, verdict);
     flush_caveat(&caveats, &text);
