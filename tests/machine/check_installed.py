@@ -19,7 +19,7 @@ import sys
 import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
-TUTORIALS = "tools/manual/tutorial.md", "tools/manual/adapters.md"
+TUTORIALS = "tools/manual/tutorial.md", "tools/manual/c-tutorial.md"
 
 
 class Installed:

@@ -12,7 +12,7 @@ from pathlib import Path
 import facts
 
 # Scripts compare failure.check. So a way to fail gets another check only if the old one
-# was wrong, and tools/manual/install.md has to say so. These are the checks of today.
+# was wrong, and tools/manual/upgrading.md has to say so. These are the checks of today.
 CORRECTED = {
     "signal": "node.ended",
     "exit": "node.ended",
@@ -21,7 +21,7 @@ CORRECTED = {
     "unknown_snapshot": "node.invalid_state",
     "snapshot_term": "snapshot_of_committed.snapshot_has_wrong_term",
 }
-MANUAL = facts.HERE.parents[1] / "tools/manual/install.md"
+MANUAL = facts.HERE.parents[1] / "tools/manual/upgrading.md"
 
 
 def is_corrected(build, today, way, old):
