@@ -95,7 +95,7 @@ static void print_next_commands(const char *program, bool with_bug)
            "    cc -g -shared -fPIC -I\"$(%s)\" my_raft.c my_node.c -o my.so\n"
            "    %s %s\n",
            with_bug ? "with one bug" : "in C", include, test,
-           with_bug ? "--stop-after 1" : "--runs required");
+           with_bug ? "--stop-after 1" : "--runs 1000");
     free(test);
     free(include);
 }
