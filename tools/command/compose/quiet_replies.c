@@ -35,16 +35,32 @@ static const struct quiet_phase absences[] = {
     {.text = "gets some messages late"},
 };
 
-enum { FOLLOWER, CANDIDATE, LEADER, DUPLICATES, REMOVAL, DEMOTION };
+enum {
+    FOLLOWER,
+    CANDIDATE,
+    LEADER,
+    DUPLICATES,
+    REMOVAL,
+    UNSTORED_REMOVAL,
+    DEMOTION
+};
 
 /* The order arrives 700 ms later, after the change and before it is undone. */
+#define GIVES_ORDER                                                            \
+    FIRST_WRITES(1),                                                           \
+        STEP(COMMIT_MS,                                                        \
+             OBJECT("link", NUMBER("from", 1), NUMBER("to", NODE),             \
+                    TEXT("messages", "timeout_now"), MS("delay", 700))),       \
+        STEP(0, NUMBER("transfer", NODE))
 #define LATE_ORDER(how, undo)                                                  \
-    STEPS(FIRST_WRITES(1),                                                     \
-          STEP(COMMIT_MS,                                                      \
-               OBJECT("link", NUMBER("from", 1), NUMBER("to", NODE),           \
-                      TEXT("messages", "timeout_now"), MS("delay", 700))),     \
-          STEP(0, NUMBER("transfer", NODE)), CHANGE(TRANSFER_MS, how, NODE),   \
-          CHANGE(500, undo, NODE))
+    STEPS(GIVES_ORDER, CHANGE(TRANSFER_MS, how, NODE), CHANGE(500, undo, NODE))
+
+/* The node has heard of the change when the order comes, but has not stored or
+ * applied it. */
+#define DISK_HANGS                                                             \
+    STEP(TRANSFER_MS,                                                          \
+         OBJECT("disk", NUMBER("nodes", NODE), FLAG("hangs", true)),           \
+         MS("for", 400))
 
 #define SIX_READS(ms, node)                                                    \
     READ_AT(ms, node, "kept"), READ_AT(ms, node, "kept"),                      \
@@ -86,15 +102,24 @@ static const struct quiet_phase interludes[] = {
                     .raft = DATA(FLAG("check_quorum", false))},
     [REMOVAL] = {"it is told to campaign, and is then removed",
                  LATE_ORDER("remove", "add"), MEMBERS | SIM_FEATURE_TRANSFER},
+    [UNSTORED_REMOVAL] =
+        {"it is told to campaign, and is then removed while its disk hangs",
+         STEPS(GIVES_ORDER, DISK_HANGS, CHANGE(0, "remove", NODE),
+               CHANGE(500, "add", NODE)),
+         MEMBERS | SIM_FEATURE_TRANSFER},
     [DEMOTION] = {"it is told to campaign, and then becomes a learner",
                   LATE_ORDER("demote", "promote"),
                   MEMBERS | SIM_FEATURE_TRANSFER},
 };
 
 static const uint32_t stories[][QUIET_DIMENSIONS] = {
-    {0, FOLLOWER, PLAIN, ACKNOWLEDGES},   {0, REMOVAL, PLAIN, ACKNOWLEDGES},
-    {0, DUPLICATES, PLAIN, ACKNOWLEDGES}, {0, LEADER, PLAIN, ACKNOWLEDGES},
-    {0, CANDIDATE, PLAIN, VOTES},         {0, DEMOTION, PLAIN, LEADS},
+    {0, FOLLOWER, PLAIN, ACKNOWLEDGES},
+    {0, REMOVAL, PLAIN, ACKNOWLEDGES},
+    {0, DUPLICATES, PLAIN, ACKNOWLEDGES},
+    {0, LEADER, PLAIN, ACKNOWLEDGES},
+    {0, CANDIDATE, PLAIN, VOTES},
+    {0, DEMOTION, PLAIN, LEADS},
+    {0, UNSTORED_REMOVAL, PLAIN, ACKNOWLEDGES},
 };
 
 const struct quiet_stories quiet_replies = {TABLE(absences), TABLE(interludes),

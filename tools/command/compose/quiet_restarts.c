@@ -103,4 +103,4 @@ static const uint32_t stories[][QUIET_DIMENSIONS] = {
 
 const struct quiet_stories quiet_restarts = {TABLE(absences), TABLE(interludes),
                                              stories, COUNT(stories),
-                                             .n_required = 2};
+                                             .n_required = 3};
