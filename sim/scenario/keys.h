@@ -80,6 +80,8 @@ struct sim_key {
     const char *example;        /* A variant's value, as JSON. */
     /* Its description: Markdown, with links as from tools/manual/format.md. */
     const char *text;
+    /* One line for a list that has no room for `text`, or NULL. */
+    const char *summary;
 };
 
 struct sim_keyword {

@@ -6,7 +6,7 @@ The examples that errors, `raftsim help KEY` and the README print.
 
 ## Each example runs, and its last fault has the effect that it claims (all)
 
-With --strict, a part without effect fails the run. The built-in library has no new version for "upgrade".
+With --strict, a part without effect fails the run. The built-in Raft has no new version for "upgrade".
 
   $ plain=$(echo '{}' | raftsim run - --json | members steps)
   $ examples | while read -r example; do
@@ -95,11 +95,12 @@ With --strict, a part without effect fails the run. The built-in library has no 
 
 ## The help of each key fits on a screen (all)
 
-The names that are left out also name pages or a property.
+The names that are left out also name pages or a property, except for `expect`, which has a line for each of its keys.
+An option of the same name may follow.
 
   $ sed -nE 's/^\| `"?([a-z_.]+)[`"].* \| .* \| .* \|$/\1/p' ../tools/manual/format.md | sort -u >names
-  $ for name in $(grep -vxE 'nodes|seed|set|progress' names); do
-  >   raftsim help $name | awk -v name=$name 'length > 80 || NR > 23 { print name; exit }'
+  $ for name in $(grep -vxE 'nodes|seed|set|progress|expect' names); do
+  >   raftsim help $name | awk -v name=$name '/^An option of/ { exit } length > 80 || NR > 23 && NF { print name; exit }'
   > done; wc -l <names
   \d{3} (re)
 

@@ -36,10 +36,37 @@ The command tells what it is, what it takes, and what was wrong with a line.
   $ raftsim help | awk 'NR == 24 || length > 80'
   $ raftsim -h | cmp - <(raftsim help)
   $ refused raftsim | cmp - <(raftsim help)
-  $ for command in $(raftsim help --complete -- '' | cut -f1 | grep -v '^-'); do
+  $ for command in $(raftsim help --complete -- '' | cut -f1 | grep -v '^-\|hunt'); do
   >   raftsim help | grep -c "^    $command "
   > done | uniq
   1
+
+## It describes an option, and lists what mentions another word
+
+  $ raftsim help portable | pick -o '^An option of|--portable|Expect only what every correct Raft does' | sed -n 1,3p
+  An option of
+  --portable
+  Expect only what every correct Raft does
+  $ raftsim help -- --portable | cmp - <(raftsim help portable)
+  $ refused raftsim help Downtime | unwrap | pick -o 'Keys that mention it: [a-z_.]*|format'
+  Keys that mention it: expect.answered_within
+  format
+  $ raftsim help expect | pick '^answered_within'
+  answered_within No client waits longer. This limits downtime.
+  $ raftsim help expect | awk 'length > 80'
+
+The options of workers come last, and are not in the synopsis.
+
+  $ raftsim help run | pick -o '^EXAMPLES|FOR WORKERS|(\[|^)--per-message'
+  EXAMPLES
+  FOR WORKERS
+  --per-message
+
+## Each option has its help, even if a page or a key has the same name (all)
+
+  $ raftsim help --table | grep -oE -e '--[a-z-]+' | sed -n 's/^--\([a-z]\)/\1/p' | sort -u >names
+  $ [ $(wc -l <names) -gt 50 ]
+  $ for name in $(cat names); do raftsim help $name | sed -n '/^An option of/,$p' | grep -e --$name >/dev/null || echo $name; done
 
 ## Each command has usual options and two examples on one screen, and --help has the rest
 
@@ -281,13 +308,13 @@ A trace for etcd's specification holds one run; JSON Lines hold many.
 ## Options stand anywhere, and may be shortened
 
   $ scenario | raftsim run - --seed 7 | pick 'seed 7'
-  standard input, seed 7 (raftsim's built-in library)
+  standard input, seed 7 (raftsim's built-in Raft)
   $ scenario | raftsim run - -s7 | pick 'seed 7'
-  standard input, seed 7 (raftsim's built-in library)
+  standard input, seed 7 (raftsim's built-in Raft)
   $ scenario | raftsim run --seed=7 -- - | pick 'seed 7'
-  standard input, seed 7 (raftsim's built-in library)
+  standard input, seed 7 (raftsim's built-in Raft)
   $ scenario | raftsim run - --max-s=10 | pick UNDECIDED
-  UNDECIDED: stopped by --max-steps (raftsim's built-in library)
+  UNDECIDED: stopped by --max-steps (raftsim's built-in Raft)
   [1]
   $ refused raftsim run - --see=7
   raftsim: option '--see' is ambiguous: --seed --seeds

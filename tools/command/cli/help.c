@@ -72,7 +72,8 @@ struct strvec help_usage(const struct help_page *page)
     options_list(&table, page->options, page->name);
     for (const struct option_row *row = table.rows; row->type != NULL; row++) {
         bool takes = row->value != NULL;
-        if (!strvec_has(&parts, sim_phrase("--%s", row->name).text)) {
+        if (!row->is_for_workers &&
+            !strvec_has(&parts, sim_phrase("--%s", row->name).text)) {
             strvec_add(&parts, "[--%s%s%s]", row->name, takes ? " " : "",
                        takes ? row->value : "");
         }
@@ -80,14 +81,22 @@ struct strvec help_usage(const struct help_page *page)
     return parts;
 }
 
-static void print_options(const struct help_page *page,
+static void print_options(const struct help_page *page, bool of_workers,
                           const struct help_format *format, FILE *out)
 {
     struct option_table table;
     options_list(&table, page->options, page->name);
-    format->heading("OPTIONS", out);
+    bool has_heading = false;
     for (size_t i = 0; i < table.count; i++) {
         const struct option_row *option = &table.rows[i];
+        if (option->is_for_workers != of_workers) {
+            continue;
+        }
+        if (!has_heading) {
+            format->heading(of_workers ? "OPTIONS FOR WORKERS" : "OPTIONS",
+                            out);
+            has_heading = true;
+        }
         struct sim_text text = {0};
         sim_text_put(&text, option->help);
         help_add_preset(&text, option);
@@ -115,9 +124,10 @@ void help_print(const struct help_page *page, const struct help_format *format,
             page->more(format, out);
         }
         if (section == page->sections && page->options != NULL) {
-            print_options(page, format, out);
+            print_options(page, false, format, out);
         }
     }
+    print_options(page, true, format, out);
 }
 
 const struct help_page *help_find(const struct help_page *const *pages,

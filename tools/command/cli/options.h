@@ -60,6 +60,8 @@ struct option_row {
     enum option_forwarding forwarding;
     /* Commands that take the option, as in "run sweep"; NULL: all. */
     const char *commands;
+    /* Whether it serves the commands that start this one as their worker. */
+    bool is_for_workers;
     const char *help; /* One paragraph, to which the default is appended. */
     /* NULL, or shared rows that take this row's place. Their offsets count
      * from this row's `offset`, and they have no groups themselves. */

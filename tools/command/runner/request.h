@@ -315,6 +315,7 @@ static const struct option_row run_request_rows[] = {
      .help = "Print each run's summary as one line of JSON, and nothing else, "
              "on standard output. Seeds and hashes are strings."},
     {.name = "brief",
+     .is_for_workers = true,
      OPTION_FIELD(struct run_request, brief),
      .forwarding = FORWARD_TO_WORKERS,
      .commands = "run",
@@ -322,24 +323,28 @@ static const struct option_row run_request_rows[] = {
              "\"in_the_way\", and the last steps of programs that stall, "
              "which makes the runs faster."},
     {.name = "samples",
+     .is_for_workers = true,
      OPTION_FIELD(struct run_request, samples),
      .forwarding = FORWARD_TO_WORKERS,
      .commands = "run",
      .help = "With --json: add each single wait that 'raftsim measure' makes "
              "its figures from."},
     {.name = "lines",
+     .is_for_workers = true,
      OPTION_FIELD(struct run_request, lines),
      .forwarding = FORWARD_TO_WORKERS,
      .commands = "run",
      .help = "With --json: add the lines of a program's source that have run, "
              "from which 'raftsim test' makes its coverage."},
     {.name = "sources",
+     .is_for_workers = true,
      OPTION_FIELD(struct run_request, sources),
      .forwarding = FORWARD_TO_WORKERS,
      .commands = "run",
      .help = "With --json: add the files of code that the nodes have loaded, "
              "by which --against checks that each build runs its own."},
     {.name = "identify",
+     .is_for_workers = true,
      OPTION_FIELD(struct run_request, identify),
      .forwarding = FORWARD_TO_WORKERS,
      .commands = "run",
@@ -348,12 +353,14 @@ static const struct option_row run_request_rows[] = {
          "by which 'raftsim test' tells causes apart, and where a program's "
          "time went."},
     {.name = "diagnose",
+     .is_for_workers = true,
      OPTION_FIELD(struct run_request, diagnose),
      .forwarding = FORWARD_TO_WORKERS,
      .commands = "run",
      .help = "With --json: add the whole diagnosis of 'raftsim explain' to "
              "each failure, with the guilty line. That is much slower."},
     {.name = "keep-going",
+     .is_for_workers = true,
      OPTION_FIELD(struct run_request, keep_going),
      .forwarding = FORWARD_TO_WORKERS,
      .commands = "run",
@@ -361,6 +368,7 @@ static const struct option_row run_request_rows[] = {
              "report that with \"continues\": true, and make the run again "
              "with --continue-after."},
     {.name = "per-message",
+     .is_for_workers = true,
      OPTION_FIELD(struct run_request, by_message),
      .forwarding = FORWARD_TO_WORKERS,
      .commands = "run",

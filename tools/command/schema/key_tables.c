@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/scenario/action_table.h"
 #include "tools/command/cli/grid.h"
 #include "tools/command/cli/terminal.h"
@@ -21,6 +22,7 @@ struct entry {
     const char *parent; /* Name of the enclosing key, or NULL. */
     bool is_nested;     /* Whether it belongs to an entry above. */
     bool is_required;
+    const char *summary; /* Its meaning in one line, or NULL. */
     struct sim_text cells[N_COLUMNS];
 };
 
@@ -140,6 +142,7 @@ static struct entry *add_key(struct table *table, const struct sim_key *key,
         sim_text_put(&entry->cells[TERM], key->name);
     }
     entry->is_required = key->required;
+    entry->summary = key->summary;
     put_value(&entry->cells[VALUE], key);
     put_meaning(&entry->cells[MEANING], key);
     if (usual != NULL) {
@@ -382,11 +385,38 @@ static void print_terms(const char *label, const struct table *table, FILE *out)
     }
 }
 
-/* Prints the entries under a label, or only their terms, and frees them. */
+static bool has_summaries(const struct table *table)
+{
+    for (size_t i = 0; i < table->count; i++) {
+        if (table->entries[i].summary == NULL) {
+            return false;
+        }
+    }
+    return table->count > 0;
+}
+
+static void print_summaries(const char *label, const struct table *table,
+                            FILE *out)
+{
+    size_t width = 0;
+    for (size_t i = 0; i < table->count; i++) {
+        width = sim_max(width, table->entries[i].cells[TERM].size);
+    }
+    fprintf(out, "  %s\n", label);
+    for (size_t i = 0; i < table->count; i++) {
+        const struct entry *entry = &table->entries[i];
+        fprintf(out, "    %-*s  %s\n", (int)width, entry->cells[TERM].bytes,
+                entry->summary);
+    }
+}
+
+/* Prints the entries under a label, in full or briefly, and frees them. */
 static void print_group(const char *label, struct table *table, bool is_brief,
                         FILE *out)
 {
-    if (table->count > 0 && is_brief) {
+    if (is_brief && has_summaries(table)) {
+        print_summaries(label, table, out);
+    } else if (table->count > 0 && is_brief) {
         print_terms(label, table, out);
     } else if (table->count > 0) {
         fprintf(out, "  %s\n", label);

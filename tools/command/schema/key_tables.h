@@ -25,7 +25,8 @@ void key_table_print(const char *path, enum key_listing listing,
                      FILE *out);
 
 /* Prints for a terminal what the key at `path` means, the words that it takes,
- * and the keys in it and beside it: with `is_brief`, only their names. */
+ * and the keys in it and beside it: with `is_brief`, only their names, and
+ * their summaries if they have any. */
 void key_print(const char *path, bool is_brief, FILE *out);
 
 /* Prints rows whose texts are Markdown: as plain items, or if `format` is NULL,

@@ -217,7 +217,6 @@ static const struct help_line command_groups[] = {
     {"test", "Find failures"},
     {"explain", "Understand a failure"},
     {"check", "Other tools"},
-    {"hunt", "Measure raftsim itself"},
     {NULL, NULL},
 };
 
@@ -227,6 +226,9 @@ static void print_commands(FILE *out)
     fputs("raftsim is a deterministic simulator for Raft.\n", out);
     for (size_t i = 0; help_pages[i]->run != NULL; i++) {
         const struct help_page *command = help_pages[i];
+        if (strcmp(command->name, "hunt") == 0) {
+            continue; /* It measures raftsim itself. --help lists it. */
+        }
         if (group->term != NULL && strcmp(group->term, command->name) == 0) {
             fprintf(out, "%s:\n", group++->text);
         }
@@ -286,7 +288,9 @@ static const struct help_line help_description[] = {
     {NULL, "If PAGE is the name of a check, a property or a rule, as a failure "
            "prints it, raftsim says what that means."},
     {NULL, "If PAGE is a key of a scenario, such as cut or network.delay, "
-           "raftsim describes it on one screen."},
+           "raftsim describes that key. The same goes for an option without "
+           "its dashes, such as portable. For any other word, raftsim lists "
+           "the keys and pages that mention it."},
     {NULL, "'raftsim help schema' prints the JSON Schema of scenario files. "
            "See 'raftsim help format' for its use in editors."},
     {NULL, NULL},
@@ -370,6 +374,7 @@ static enum exit_code print_topic(const struct option_values *values,
     struct output_capture capture;
     output_capture_begin(&capture);
     bool is_known = print_topic_text(topic, capture.file);
+    is_known |= help_describe_option(topic, is_known ? "\n" : "", capture.file);
     char *text = output_capture_end(&capture);
     bool is_plain = !values->man && !values->markdown;
     if (!is_known) {

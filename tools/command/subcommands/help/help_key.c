@@ -10,6 +10,7 @@
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/schema/key_tables.h"
+#include "tools/command/subcommands/help/mentions.h"
 
 #define WIDTH 80u
 #define HEIGHT 23u /* Lines of a screen, without the prompt. */
@@ -33,8 +34,17 @@ static bool has_row(const struct strvec *paths, const struct sim_key *row)
     return false;
 }
 
-/* Returns a path for each row that `name` can mean, the outermost first. */
-static struct strvec find_paths(const char *name)
+static bool is_mentioned_at(const char *path, const char *word)
+{
+    const struct sim_key *row = sim_key_find(path);
+    return help_mentions(row->name, word) || help_mentions(row->text, word) ||
+           help_mentions(row->summary, word);
+}
+
+/* Returns a path for each row that matches `name`, the outermost first. */
+static struct strvec find_paths(const char *name,
+                                bool (*matches)(const char *path,
+                                                const char *name))
 {
     struct strvec found = {0};
     struct strvec queue = {0};
@@ -42,7 +52,7 @@ static struct strvec find_paths(const char *name)
     for (size_t i = 0; i < queue.count; i++) {
         const char *path = queue.items[i];
         const struct sim_key *row = sim_key_find(path);
-        if (i > 0 && ends_with_keys(path, name) && !has_row(&found, row)) {
+        if (i > 0 && matches(path, name) && !has_row(&found, row)) {
             strvec_add(&found, "%s", path);
         }
 
@@ -96,9 +106,14 @@ static bool fits_in_full(const struct strvec *paths)
     return n_lines <= HEIGHT;
 }
 
+struct strvec help_keys_mentioning(const char *word)
+{
+    return find_paths(word, is_mentioned_at);
+}
+
 bool help_describe_key(const char *name, FILE *out)
 {
-    struct strvec paths = find_paths(name);
+    struct strvec paths = find_paths(name, ends_with_keys);
     bool is_known = paths.count > 0;
     if (is_known) {
         describe(&paths, !fits_in_full(&paths), out);

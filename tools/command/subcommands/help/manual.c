@@ -12,6 +12,7 @@
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/runner/request.h"
+#include "tools/command/subcommands/help/mentions.h"
 #include "tools/command/subcommands/help/pages.h"
 
 #define ENDING ".md"
@@ -22,7 +23,7 @@ static const struct alias {
 } aliases[] = {
     {"manual", "README", NULL},    {"scenario", "format", NULL},
     {"seed", "failures", "seed"},  {"seeds", "failures", "seed"},
-    {"set", "scenarios", "--set"},
+    {"set", "scenarios", "--set"}, {"your-raft", "README", "Connect"},
 };
 
 static struct alias resolve(const char *name)
@@ -82,6 +83,26 @@ static char *read_page(const char *folder, const char *name)
     }
     strvec_free(&stems);
     return text;
+}
+
+struct strvec manual_pages_mentioning(const char *word)
+{
+    struct strvec stems;
+    struct strvec names = {0};
+    char *folder = manual_folder();
+    folder_stems(folder, ENDING, &stems);
+    for (size_t i = 0; i < stems.count; i++) {
+        const char *stem = stems.items[i];
+        char *text = read_page(folder, stem);
+        if (help_mentions(text, word)) {
+            strvec_add(&names, "%s",
+                       strcmp(stem, "README") == 0 ? "manual" : stem);
+        }
+        free(text);
+    }
+    strvec_free(&stems);
+    free(folder);
+    return names;
 }
 
 /* Prints each name with the first sentence of its description. */

@@ -12,6 +12,9 @@
  * commands and built-in help pages, which `help` prints instead. */
 struct strvec manual_names(void);
 
+/* Returns the names of the pages that have the word, to be freed. */
+struct strvec manual_pages_mentioning(const char *word);
+
 /* Returns whether `name` is an alias, as "scenario" is of the page "format". */
 bool manual_is_alias(const char *name);
 

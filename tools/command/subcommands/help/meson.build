@@ -5,6 +5,7 @@ command_sources += files(
   'help_key.c',
   'help_native.c',
   'help_nodes.c',
+  'help_option.c',
   'help_protocol.c',
   'help_scenario.c',
   'help_situations.c',

@@ -1,6 +1,11 @@
 #include "tools/command/subcommands/help/pages.h"
 
+#include <stdlib.h>
+
+#include "sim/base/text.h"
 #include "tools/command/cli/options.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/subcommands/help/help_key.h"
 #include "tools/command/subcommands/help/manual.h"
 
 /* Each page is defined beside its code, and is known nowhere else. */
@@ -49,6 +54,19 @@ const struct help_page *const help_pages[] = {
 _Static_assert(sizeof help_pages / sizeof(void *) <= HELP_MAX_PAGES,
                "too many pages");
 
+/* Prints the names after the label, if there are any, and frees them. */
+static void print_mentions(const char *label, struct strvec names)
+{
+    if (names.count > 0) {
+        struct sim_text text = {0};
+        sim_text_put(&text, label);
+        strvec_enumerate(&text, &names);
+        terminal_wrap(stderr, text.bytes, 0, terminal_width(stderr));
+        free(text.bytes);
+    }
+    strvec_free(&names);
+}
+
 void help_refuse(const char *name, bool commands_only)
 {
     struct strvec known = {0};
@@ -68,6 +86,9 @@ void help_refuse(const char *name, bool commands_only)
     if (commands_only) {
         options_suggest_help(NULL);
     } else {
+        print_mentions("Keys that mention it: ", help_keys_mentioning(name));
+        print_mentions("Pages that mention it: ",
+                       manual_pages_mentioning(name));
         fputs("Try 'raftsim --help', which lists all pages.\n", stderr);
     }
 }
