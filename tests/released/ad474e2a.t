@@ -27,7 +27,7 @@ Today's command takes what release 1.1.0 wrote: a failure of each kind of node, 
   >   git -C ../tests/.. archive --prefix=old/ ad474e2a sim/{library,answers,node,configuration}.h "$@" | tar -x
   > }
 
-## A failure of the built-in library
+## A failure of the built-in Raft
 
   $ replay builtin
   end:same same_hash:true

@@ -26,6 +26,9 @@ RECORDS = (CursorKind.STRUCT_DECL, CursorKind.UNION_DECL)
 PRIVATE_PREFIXES = ("raftsim__", "sim_adapter__", "SIM_ADAPTER__")
 LAST_PUBLIC_FIELD = {"struct sim_adapter": "answers"}
 
+# These only define what sim/library.h declares, and programs do not include them.
+PRIVATE_HEADERS = "sim/library_"
+
 
 def spell(kind: Type) -> str:
     """Returns a type as C and C++ both take it. Arrays may grow, and get no length."""
@@ -94,7 +97,7 @@ def parse(top: Path, header: str) -> tuple[list[str], list[str]]:
         if place and place.name == str(top / header) and not is_private:
             lines += lines_of(cursor)
     included = re.findall(r'^#include "(.*)"', (top / header).read_text(), re.MULTILINE)
-    return lines, included
+    return lines, [each for each in included if not each.startswith(PRIVATE_HEADERS)]
 
 
 def names_in(lines) -> set[str]:
@@ -150,4 +153,6 @@ def record(top: Path, release: str, earlier: list[str]) -> None:
         return f"{release}/{path}", names
 
     for path in sorted(top.rglob("*.h")):
-        visit(str(path.relative_to(top)))
+        name = str(path.relative_to(top))
+        if not name.startswith(PRIVATE_HEADERS):
+            visit(name)

@@ -59,6 +59,13 @@ test('released_1_1', cram, args: [transcripts, files('ad474e2a.t')],
   timeout: 900,
 )
 
+test('released_1_2', cram, args: [transcripts, files('e927cb26.t')],
+  depends: command_needs,
+  env: transcript_environment,
+  suite: ['released', 'slower'],
+  timeout: 900,
+)
+
 test('released_baselines', cram, args: [transcripts, files('baselines.t')],
   depends: command_needs,
   env: transcript_environment,
