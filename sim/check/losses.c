@@ -50,12 +50,18 @@ void checker__add_losses(const struct sim_checker *checker,
     if (n == 0) {
         return;
     }
-    sim_text_add(text, "the disk of node %u", loss->node);
     if (n > 1) {
-        sim_text_add(text, ", like %u other%s,", n - 1, n > 2 ? "s" : "");
+        sim_text_add(text,
+                     "the disks of %u nodes lost writes that they had reported "
+                     "as durable (node %u ",
+                     n, loss->node);
+    } else {
+        sim_text_add(
+            text,
+            "the disk of node %u lost writes that it had reported as durable (",
+            loss->node);
     }
-    sim_text_add(text, " lost what it had reported as durable (at %s: ",
-                 sim_seconds(loss->time_us).text);
+    sim_text_add(text, "at %s: ", sim_seconds(loss->time_us).text);
     if (loss->first == loss->last) {
         sim_text_add(text, "entry %" PRIu64, loss->first);
     } else if (loss->first < loss->last) {

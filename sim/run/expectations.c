@@ -135,7 +135,7 @@ static void add_progress(struct sim_text *text,
                  progress->n_reached > 1 ? "at most " : "",
                  sim_seconds_cut(progress->longest_us, 3).text);
     if (progress->broken_us > 0) {
-        sim_text_add(text, "; it does not limit the %s with faults",
+        sim_text_add(text, "; the %s with faults do not count",
                      sim_seconds_cut(progress->broken_us, 3).text);
     }
 }

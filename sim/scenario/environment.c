@@ -54,7 +54,7 @@ static const struct sim_key network_keys[] = {
      .text = "Bytes per second on each link, such as `\"10MB/s\"`."},
     {"fifo", &scenario__flag, AT(fifo), AT(has_fifo),
      .default_text =
-         "what the implementation assumes; `false` for the built-in one",
+         "what the implementation assumes; `false` for the built-in Raft",
      .text = "Messages from one node to another arrive in order and at most "
              "once, as over TCP; they may still be lost."},
     {"links", &link_list, .text = "Exceptions for some links."},

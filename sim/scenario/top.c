@@ -300,7 +300,7 @@ static const struct sim_key other_rafts_keys[] = {
     {"need", &needs,
      .text = "The features that the scenario is about, such as "
              "`[\"pre_vote\"]`, or `[\"builtin\"]` if it is about the built-in "
-             "library. A Raft that lacks one is checked only for safety, and "
+             "Raft. A Raft that lacks one is checked only for safety, and "
              "the verdict is NOT TESTED unless that fails."},
     {"otherwise", &scenario__ignored,
      .text = "The name of a shipped scenario that such a Raft runs instead."},
@@ -326,7 +326,7 @@ static const struct sim_key top_keys[] = {
              "empty, the name of the file is used."},
     {"shrunk_with", &shrunk_with, AT(shrunk_with), .min = 1,
      .text = "The `--node` that `raftsim shrink` made this file with. It is "
-             "never run. If the built-in library runs the file, raftsim says "
+             "never run. If the built-in Raft runs the file, raftsim says "
              "so and prints the command with that `--node`."},
     {"needs_timing", &timing, .given = AT(needs_timing), .default_text = "",
      .text =
@@ -407,7 +407,7 @@ static const struct sim_key top_keys[] = {
      .text = "What the run [must do](#expect)."},
     {"other_rafts", &other_rafts, .default_text = "the same run for any Raft",
      .text = "What the scenario needs of [a Raft other than the built-in "
-             "one](#other_rafts), and how it changes for that."},
+             "Raft](#other_rafts), and how it changes for that."},
     {0},
 };
 

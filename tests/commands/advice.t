@@ -92,9 +92,9 @@ It changes no run, and the schema takes it too.
   /expect/new_leader_within: the first election met this, before /faults/0; to require one after it, write "during": [{"from": "2s", "new_leader_within": "1s"}]
   $ window=$(pick -o '"during".*' <out)
   $ story "$crash" "$window"; raftsim run x.json --strict | tail -n 1
-  AS EXPECTED (raftsim's built-in library)
+  AS EXPECTED (raftsim's built-in Raft)
   $ story "$crash"', {"at": "2s", "crash": "a follower"}' "$window"; raftsim run x.json | pick '^FAILED'
-  FAILED: an expectation was not met (raftsim's built-in library)
+  FAILED: an expectation was not met (raftsim's built-in Raft)
   [1]
   $ story '{"when": {"committed": 5}, "crash": "leader"}' '"new_leader_within": "1s"'
   $ raftsim run x.json | pick -o 'the first election met this'
@@ -105,8 +105,8 @@ The first election can be meant: without faults, or under one.
   $ for faults in '' '{"at": "0s", "crash": 3, "for": "1500ms"}, '"$crash"; do
   >   story "$faults" '"new_leader_within": "1s"'; raftsim run x.json --strict | tail -n 1
   > done
-  AS EXPECTED (raftsim's built-in library)
-  AS EXPECTED (raftsim's built-in library)
+  AS EXPECTED (raftsim's built-in Raft)
+  AS EXPECTED (raftsim's built-in Raft)
 
 ## A file that is given as a node is told how to run
 

@@ -11,7 +11,7 @@ A file with "compose" is another scenario for each seed.
 ## The library survives the composed faults, and keeps the rules (all)
 
   $ raftsim sweep test/composed --seeds 1..2000 --rules -q | tail -n 1
-  PASSED: 2000 runs (raftsim's built-in library)
+  PASSED: 2000 runs (raftsim's built-in Raft)
 
 ## A death is saved with the scenario of its own seed, and not that of the first
 
@@ -47,7 +47,7 @@ A file with "compose" is another scenario for each seed.
   $ echo '{"compose": true}' | refused raftsim run - --seeds 1..2
   standard input:1:13: /compose: true is not possible here; write true in a file with no other key than a description, and change its runs with --set
   $ echo '{"compose": false}' | raftsim run - -q
-  1 of 1 scenario as expected (raftsim's built-in library)
+  1 of 1 scenario as expected (raftsim's built-in Raft)
 
 ## What needs one scenario for all seeds or nodes refuses a composed one
 
@@ -138,4 +138,4 @@ That prelude is over after a second. These are its first seeds in which a client
 ## Composed faults of clocks do not accuse a Raft with leases (all)
 
   $ raftsim sweep test/composed --portable --seeds 1..1000 -q --set raft.lease_reads=true --set raft.check_quorum=true | tail -n 1
-  PASSED: 1000 runs (raftsim's built-in library)
+  PASSED: 1000 runs (raftsim's built-in Raft)

@@ -14,7 +14,7 @@ are not reproducible.
   0
   [1]
   $ run --seeds 1..30 --double-check 7 2>/dev/null
-  30 of 30 runs as expected (raftsim's built-in library)
+  30 of 30 runs as expected (raftsim's built-in Raft)
   4 of them run twice and compared step by step
   $ run --seeds 13..15 --double-check 7 --json | members double_checked
   "double_checked":false
@@ -42,7 +42,7 @@ All else is as it was.
   In the first run:
   In the second run:
   lines do not show
-  FAILED: the run is not reproducible (raftsim's built-in library)
+  FAILED: the run is not reproducible (raftsim's built-in Raft)
   To reproduce it: raftsim-unrepeatable run good.json --seed 1 --double-check 1
   [3]
   $ run --seeds 1..3 --double-check 2 | pick -o '.*not reproducible.* differed in '
@@ -60,11 +60,11 @@ A saved failure of it is replayed twice as well.
   $ run --double-check 1 --failures d >/dev/null
   [3]
   $ raftsim-unrepeatable replay d/good-1.json | pick -A 1 'STILL FAILING'
-  STILL FAILING in the same way (raftsim's built-in library)
+  STILL FAILING in the same way (raftsim's built-in Raft)
   The failure was a run that was not reproducible, so it was run twice from its
   [3]
   $ raftsim replay d/good-1.json --search 2 | pick -A 1 UNDECIDED
-  UNDECIDED: the run may have taken another way (raftsim's built-in library)
+  UNDECIDED: the run may have taken another way (raftsim's built-in Raft)
   The failure was a run that was not reproducible, so it was run twice from its
 
 ## It is a part of a sweep (all)
@@ -72,7 +72,7 @@ A saved failure of it is replayed twice as well.
   $ sixty() { sweep good.json --seeds 1..60 "$@"; }
   $ sixty --double-check 20 | pick 'made twice|^PASSED'
   3 of the runs made twice and compared step by step
-  PASSED: 60 runs (raftsim's built-in library)
+  PASSED: 60 runs (raftsim's built-in Raft)
   $ wrong() { sixty --command ../build/tests/raftsim-unrepeatable --double-check 20 "$@"; }
   $ wrong | pick -o '.*not reproducible.* differed in | run good.json --seed .*'
   good.json, seed 20: not reproducible: run twice, it differed in

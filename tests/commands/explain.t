@@ -8,7 +8,7 @@
 
   $ lease >out
   $ pick ', seed 1 |^time, s|^To see' <out
-  ../scenarios/lease-beyond-drift.json, seed 1 (raftsim's built-in library)
+  ../scenarios/lease-beyond-drift.json, seed 1 (raftsim's built-in Raft)
   time, s step node
   To see the whole run: raftsim run ../scenarios/lease-beyond-drift.json --seed 1 --trace -
   $ unwrap <out | pick -o -e '1 becomes leader of term 1 with an empty log, elected' \
@@ -28,7 +28,7 @@
   $ lease --all | pick -o 'becomes leader of term 2|left out'
   becomes leader of term 2
   $ lease --seed 2 | pick ', seed 2 '
-  ../scenarios/lease-beyond-drift.json, seed 2 (raftsim's built-in library)
+  ../scenarios/lease-beyond-drift.json, seed 2 (raftsim's built-in Raft)
 
 ## The step to blame is the last that breaks the rule, with the request that it follows (all)
 
@@ -121,10 +121,10 @@ reach, whatever chance does.
   >   echo '{"description": "x", "duration": "400ms", "expect": {'"$1"'}}' |
   >   raftsim explain - --when "${@:2}"
   > }
-  $ when '"leader": 2' | pick 'whatever chance does|(^| )0.000000 s 100%'
+  $ when '"leader": 2' | pick 'every seed that was tried|(^| )0.000000 s 100%'
   From 0.000001 s on, it fails whatever chance does.
   [1]
-  $ when '"commits_at_least": 1000000' | pick 'whatever chance does'
+  $ when '"commits_at_least": 1000000' | pick 'every seed that was tried'
   So the faults alone lead to it, whatever chance does.
   [1]
   $ when '"commits_at_least": 1000000' --json | pick -o '"decided":[^}]*\},'
@@ -157,11 +157,11 @@ What would end a statement, or begin markup, is written as a number.
 ## It says so where there is nothing to explain
 
   $ explain '' | pick Nothing
-  Nothing to explain: the run is as expected. (raftsim's built-in library)
+  Nothing to explain: the run is as expected. (raftsim's built-in Raft)
   [1]
   $ explain '"nemeses": [{"every": "9s", "for": "1s", "crash": "a node"}]' --without /nemeses/0 |
   > pick Nothing
-  Nothing to explain: the run is as expected. (raftsim's built-in library)
+  Nothing to explain: the run is as expected. (raftsim's built-in Raft)
   [1]
   $ explain "$unmet" |
   > pick -o '^What was expected|^/expect.* saw |had a fault|^To see the whole run: '
@@ -218,7 +218,7 @@ What would end a statement, or begin markup, is written as a number.
   $ raftsim help | pick '^explain '
   explain show the few steps that led to a failure
   $ lease --see 1 --all | pick ', seed 1 '
-  ../scenarios/lease-beyond-drift.json, seed 1 (raftsim's built-in library)
+  ../scenarios/lease-beyond-drift.json, seed 1 (raftsim's built-in Raft)
   $ lease --al | grep -c 'left out'
   0
   [1]

@@ -10,7 +10,7 @@ One step of a run: its number in the trace, and the state that `explain --step` 
 ## A step of a passing run is shown with the state of all nodes
 
   $ raftsim explain s.json --step "$(step_of 'becomes leader' s.json)"
-  s.json, seed 1, step 14 (raftsim's built-in library)
+  s.json, seed 1, step 14 (raftsim's built-in Raft)
   
   [   0.013673] 1  <- 2 vote_response: term 3, granted
   [   0.013673] 1  becomes leader of term 3

@@ -10,22 +10,22 @@ Files as people save them, and what is not written over.
   $ printf "$mark8%s\n" "$text" | run | grep -c ' Größe'
   1
   $ printf '%s\r' "$text" | run | pick 'AS EXPECTED'
-  AS EXPECTED (raftsim's built-in library)
+  AS EXPECTED (raftsim's built-in Raft)
   $ printf '%s\r\n' "$text" | run | pick 'AS EXPECTED'
-  AS EXPECTED (raftsim's built-in library)
+  AS EXPECTED (raftsim's built-in Raft)
 
 UTF-16, with the lower byte first and the other way round, with a mark and without.
 
   $ little() { printf "$1"; printf '{"description": "x"}' | sed 's/./&\x00/g'; }
   $ big() { printf "$1"; printf '{"description": "x"}' | sed 's/./\x00&/g'; }
   $ little '\377\376' | run | pick 'AS EXPECTED'
-  AS EXPECTED (raftsim's built-in library)
+  AS EXPECTED (raftsim's built-in Raft)
   $ big '\376\377' | run | pick 'AS EXPECTED'
-  AS EXPECTED (raftsim's built-in library)
+  AS EXPECTED (raftsim's built-in Raft)
   $ little '' | run | pick 'AS EXPECTED'
-  AS EXPECTED (raftsim's built-in library)
+  AS EXPECTED (raftsim's built-in Raft)
   $ big '' | run | pick 'AS EXPECTED'
-  AS EXPECTED (raftsim's built-in library)
+  AS EXPECTED (raftsim's built-in Raft)
 
 A character of two pairs, U+1F600; and half of it.
 
@@ -40,11 +40,11 @@ So are reports and saved failures.
   [1]
   $ { printf '\377\376'; sed 's/./&\x00/g;s/$/\n\x00/' r.json | head -c -1; } >s.json
   $ raftsim merge s.json | pick ^FAILED
-  FAILED: 3 of 40 runs (raftsim's built-in library)
+  FAILED: 3 of 40 runs (raftsim's built-in Raft)
   [1]
   $ { printf "$mark8"; cat raftsim-failures/some-14.json; } >x.json
   $ raftsim replay x.json | pick STILL
-  STILL FAILING in the same way (raftsim's built-in library)
+  STILL FAILING in the same way (raftsim's built-in Raft)
   [1]
 
 ## An error says what to write instead
@@ -73,7 +73,7 @@ So are reports and saved failures.
 
   $ sweep some.json --seeds 1..99 --json r.json | head -c 0 || true
   $ raftsim merge r.json | pick ^FAILED
-  FAILED: 8 of 99 runs (raftsim's built-in library)
+  FAILED: 8 of 99 runs (raftsim's built-in Raft)
   [1]
   $ raftsim compare --node builtin good.json --seeds 1..3 -o t 2>/dev/null | head -c 0; head -n 1 t
   # Comparison

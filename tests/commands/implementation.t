@@ -13,8 +13,8 @@ no vote but its own. The names have characters that a shell, XML and Markdown wo
 ## The first and the last line of run name it (all)
 
   $ raftsim run calm.json | sed -n '1p; $p'
-  calm.json, seed 1 (raftsim's built-in library)
-  AS EXPECTED (raftsim's built-in library)
+  calm.json, seed 1 (raftsim's built-in Raft)
+  AS EXPECTED (raftsim's built-in Raft)
   $ raftsim run calm.json --node "$good" | sed -n '1p; $p'
   calm.json, seed 1 (--node 'python3 good.py')
   AS EXPECTED (--node 'python3 good.py', with a substituted library: a.org/<b> 1.1 instead of v1.7)
@@ -59,11 +59,11 @@ Shards that were built with other libraries do not belong together.
   $ raftsim view calm.json --node "$good" 2>&1 | pick -o 'open it.*'
   open it in a browser (--node 'python3 good.py', with a substituted library: a.org/<b> 1.1 instead of v1.7)
   $ raftsim measure calm.json --seeds 1..1 -j 1 --node builtin --node "$good" --html m.html 2>/dev/null | tail -n 1
-  2 of 2 runs as expected (raftsim's built-in library and --node 'python3 good.py', with a substituted library: a.org/<b> 1.1 instead of v1.7)
+  2 of 2 runs as expected (raftsim's built-in Raft and --node 'python3 good.py', with a substituted library: a.org/<b> 1.1 instead of v1.7)
   $ pick 'Measured with' <m.html
-  <p>Measured with raftsim's built-in library and --node 'python3 good.py', with a substituted library: a.org/&#60;b&#62; 1.1 instead of v1.7.</p>
+  <p>Measured with raftsim's built-in Raft and --node 'python3 good.py', with a substituted library: a.org/&#60;b&#62; 1.1 instead of v1.7.</p>
   $ raftsim compare calm.json --seeds 1..1 -j 1 --node builtin --node "$good" --output c.md | pick 'library'
-  builtin raftsim's built-in library
+  builtin raftsim's built-in Raft
   python3-good.py --node 'python3 good.py', with a substituted library: a.org/<b> 1.1 instead of v1.7
   $ pick 'good.py ?.(,| FILE)' <c.md
   raftsim compare --seeds 1..1 --node builtin --node 'python3 good.py' FILE...
@@ -82,9 +82,9 @@ Shards that were built with other libraries do not belong together.
   $ pick shrunk_with <small.json
   "shrunk_with": "python3 \"it's <bad>.py\"",
   $ raftsim run small.json | tail -n 3 | tee end
-  Note: small.json was shrunk with --node 'python3 "it'\''s <bad>.py"', but this is a run of raftsim's built-in library.
+  Note: small.json was shrunk with --node 'python3 "it'\''s <bad>.py"', but this is a run of raftsim's built-in Raft.
   To use the implementation that failed: raftsim run small.json --node 'python3 "it'\''s <bad>.py"'
-  AS EXPECTED (raftsim's built-in library)
+  AS EXPECTED (raftsim's built-in Raft)
   $ eval "$(sed -n 's/^To use .* failed: //p' end)" | pick '^(FAILED|Note)'
   FAILED: election_safety was violated (--node 'python3 "it'\''s <bad>.py"', with a substituted library: a.org/<b> 1.1 instead of v1.7)
   [1]
@@ -95,40 +95,40 @@ A user who gives another node has chosen it.
   0
   [1]
 
-## Each command says that the built-in library ran such a file, and none runs its node
+## Each command says that the built-in Raft ran such a file, and none runs its node
 
   $ raftsim run shrunk.json -q
-  Note: shrunk.json was shrunk with --node 'touch ran', but this is a run of raftsim's built-in library.
+  Note: shrunk.json was shrunk with --node 'touch ran', but this is a run of raftsim's built-in Raft.
   To use the implementation that failed: raftsim run shrunk.json --node 'touch ran'
-  1 of 1 scenario as expected (raftsim's built-in library)
+  1 of 1 scenario as expected (raftsim's built-in Raft)
   $ raftsim run shrunk.json calm.json | tail -n 3
-  Note: shrunk.json was shrunk with --node 'touch ran', but this is a run of raftsim's built-in library.
+  Note: shrunk.json was shrunk with --node 'touch ran', but this is a run of raftsim's built-in Raft.
   To use the implementation that failed: raftsim run shrunk.json --node 'touch ran'
-  2 of 2 scenarios as expected (raftsim's built-in library)
+  2 of 2 scenarios as expected (raftsim's built-in Raft)
   $ raftsim run shrunk.json --seeds 1..2
-  Note: shrunk.json was shrunk with --node 'touch ran', but this is a run of raftsim's built-in library.
+  Note: shrunk.json was shrunk with --node 'touch ran', but this is a run of raftsim's built-in Raft.
   To use the implementation that failed: raftsim run shrunk.json --node 'touch ran'
-  2 of 2 runs as expected (raftsim's built-in library)
+  2 of 2 runs as expected (raftsim's built-in Raft)
   $ raftsim sweep shrunk.json --seeds 1..2 -j 1 -q --json a.json
-  raftsim: warning: without --node, this report is about the built-in library and not your Raft; give --node YOUR_RAFT, or --node builtin
-  Note: shrunk.json was shrunk with --node 'touch ran', but this is a run of raftsim's built-in library.
+  raftsim: warning: without --node, this report is about the built-in Raft and not your Raft; give --node YOUR_RAFT, or --node builtin
+  Note: shrunk.json was shrunk with --node 'touch ran', but this is a run of raftsim's built-in Raft.
   To use the implementation that failed: raftsim run shrunk.json --node 'touch ran'
-  PASSED: 2 runs (raftsim's built-in library)
+  PASSED: 2 runs (raftsim's built-in Raft)
   $ raftsim merge a.json | tail -n 3
-  Note: shrunk.json was shrunk with --node 'touch ran', but this is a run of raftsim's built-in library.
+  Note: shrunk.json was shrunk with --node 'touch ran', but this is a run of raftsim's built-in Raft.
   To use the implementation that failed: raftsim run shrunk.json --node 'touch ran'
-  PASSED: 2 runs (raftsim's built-in library)
+  PASSED: 2 runs (raftsim's built-in Raft)
   $ raftsim explain shrunk.json --seed 5 | tail -n 3
-  Nothing to explain: the run is as expected. (raftsim's built-in library)
-  Note: shrunk.json was shrunk with --node 'touch ran', but this is a run of raftsim's built-in library.
+  Nothing to explain: the run is as expected. (raftsim's built-in Raft)
+  Note: shrunk.json was shrunk with --node 'touch ran', but this is a run of raftsim's built-in Raft.
   To use the implementation that failed: raftsim explain shrunk.json --seed 5 --node 'touch ran'
   [1]
   $ raftsim view shrunk.json 2>&1 | tail -n 2
-  Note: shrunk.json was shrunk with --node 'touch ran', but this is a run of raftsim's built-in library.
+  Note: shrunk.json was shrunk with --node 'touch ran', but this is a run of raftsim's built-in Raft.
   To use the implementation that failed: raftsim view shrunk.json --node 'touch ran'
   $ refused raftsim shrink shrunk.json
-  raftsim: shrunk.json: there is nothing to shrink, because the run ended as expected (raftsim's built-in library)
-  Note: shrunk.json was shrunk with --node 'touch ran', but this is a run of raftsim's built-in library.
+  raftsim: shrunk.json: there is nothing to shrink, because the run ended as expected (raftsim's built-in Raft)
+  Note: shrunk.json was shrunk with --node 'touch ran', but this is a run of raftsim's built-in Raft.
   To use the implementation that failed: raftsim shrink shrunk.json --node 'touch ran'
   $ test -e ran
   [1]
@@ -138,9 +138,9 @@ A user who gives another node has chosen it.
   $ hash_of() { raftsim run "$1" --json | members hash; }
   $ test "$(hash_of calm.json)" = "$(hash_of shrunk.json)"
   $ scenario '"shrunk_with": "a\n::error::b \u001b[2J $(c)"' >odd.json; raftsim run odd.json -q
-  Note: odd.json was shrunk with --node 'a?::error::b ?[2J $(c)', but this is a run of raftsim's built-in library.
+  Note: odd.json was shrunk with --node 'a?::error::b ?[2J $(c)', but this is a run of raftsim's built-in Raft.
   To use the implementation that failed: raftsim run odd.json --node 'a?::error::b ?[2J $(c)'
-  1 of 1 scenario as expected (raftsim's built-in library)
+  1 of 1 scenario as expected (raftsim's built-in Raft)
   $ scenario '"shrunk_with": 3' >odd.json; refused raftsim run odd.json | pick shrunk_with
   odd.json:1:55: /shrunk_with: 3 is not an implementation; write the value of --node as a string
 
@@ -150,11 +150,11 @@ A user who gives another node has chosen it.
   $ raftsim run rivals.json --node "$bad" --failures f >/dev/null
   [1]
   $ raftsim replay f/*.json --node builtin --search 2 | pick '^(UNDECIDED|Note|To use)'
-  UNDECIDED: the run took another way (raftsim's built-in library)
-  Note: f/rivals-1.json was saved with --node 'python3 "it'\''s <bad>.py"', but this is a run of raftsim's built-in library.
+  UNDECIDED: the run took another way (raftsim's built-in Raft)
+  Note: f/rivals-1.json was saved with --node 'python3 "it'\''s <bad>.py"', but this is a run of raftsim's built-in Raft.
   To use the implementation that failed: raftsim replay f/rivals-1.json
   $ raftsim explain f/*.json --node builtin | tail -n 2
-  Note: f/rivals-1.json was saved with --node 'python3 "it'\''s <bad>.py"', but this is a run of raftsim's built-in library.
+  Note: f/rivals-1.json was saved with --node 'python3 "it'\''s <bad>.py"', but this is a run of raftsim's built-in Raft.
   To use the implementation that failed: raftsim explain f/rivals-1.json
   [1]
   $ raftsim replay f/*.json | pick '^(STILL|Note)'

@@ -47,7 +47,7 @@ The samples of one run with these faults; a time stands for its tenths of a seco
 
   $ raftsim help template | sed 's/"stays_alive": True/&, "max_commands": 20/' >limited.py
   $ raftsim measure s.json --portable --node builtin --node 'python3 limited.py' --seeds 1..1 -q -j 1 | tail -n 1
-  2 of 2 runs as expected (raftsim's built-in library and --node 'python3 limited.py')
+  2 of 2 runs as expected (raftsim's built-in Raft and --node 'python3 limited.py')
 
 ## A cluster that never recovers is counted, and its figures are lower bounds
 
@@ -133,12 +133,12 @@ The samples of one run with these faults; a time stands for its tenths of a seco
   1%: 2 runs failed like seed 1: linearizability was violated in step 3114
     To reproduce it: raftsim run lease-beyond-drift --seed 1 --set expect=null --set raft.clock_drift=1%
     Saved in: raftsim-failures/lease-beyond-drift-1.json
-  FAILED: 2 of 4 runs failed (raftsim's built-in library)
+  FAILED: 2 of 4 runs failed (raftsim's built-in Raft)
   $ sed -n 's/^  To reproduce it: //p' out | sh | pick ^FAILED
-  FAILED: linearizability was violated (raftsim's built-in library)
+  FAILED: linearizability was violated (raftsim's built-in Raft)
   [1]
   $ raftsim replay raftsim-failures/* | pick FAILING
-  STILL FAILING in the same way (raftsim's built-in library)
+  STILL FAILING in the same way (raftsim's built-in Raft)
   [1]
 
 ## An expectation that is missed is a failure too
@@ -148,7 +148,7 @@ The samples of one run with these faults; a time stands for its tenths of a seco
     To reproduce it: raftsim run s.json --seed 1 --set expect.elections_at_most=1
     Saved in: raftsim-failures/s-1.json
   To measure without the scenario's expectations, add --set expect=null.
-  FAILED: 8 of 16 runs failed (raftsim's built-in library)
+  FAILED: 8 of 16 runs failed (raftsim's built-in Raft)
   [1]
 
 ## A wrong key or value in any row is refused before the first run

@@ -37,7 +37,7 @@ In another order, in two steps, twice, and with the whole.
   Missing: shard 3 of 4
   [1]
   $ report a good.json --seeds 1..60; raftsim merge a | pick 'Missing|^PASSED'
-  PASSED: 60 runs (raftsim's built-in library)
+  PASSED: 60 runs (raftsim's built-in Raft)
   $ report a good.json --seeds 1..60 --shard 1/2; raftsim merge a | pick Missing
   Missing: shard 2 of 2
   [1]
@@ -54,7 +54,7 @@ In another order, in two steps, twice, and with the whole.
 A shard without seeds is not missed.
 
   $ report a good.json --seeds 1..20 --shard 1/4; raftsim merge a | pick 'Missing|^PASSED'
-  PASSED: 20 runs (raftsim's built-in library)
+  PASSED: 20 runs (raftsim's built-in Raft)
 
 A sweep by time is whole when each shard is there.
 

@@ -17,7 +17,7 @@ its process in the way that $STRANGE names.
 ## It finds an adapter
 
   $ run good.json --node builtin | pick 'AS EXPECTED'
-  AS EXPECTED (raftsim's built-in library)
+  AS EXPECTED (raftsim's built-in Raft)
   $ run good.json --node $dies | pick 'AS EXPECTED'
   AS EXPECTED (--node ../build/tests/dies.so)
   $ RAFTSIM_NODES=/nowhere:$nodes run good.json --node dies | pick 'AS EXPECTED'
@@ -163,7 +163,7 @@ It is replayed with this node, or with another one.
   $ raftsim replay f/crash-1.json &>/dev/null
   [3]
   $ raftsim replay f/crash-1.json --node builtin --search 2 | pick UNDECIDED
-  UNDECIDED: the run may have taken another way (raftsim's built-in library)
+  UNDECIDED: the run may have taken another way (raftsim's built-in Raft)
   $ raftsim replay f/crash-1.json --node $nodes/abi.so 2>&1 | pick -o 'interface 2'
   interface 2
   [3]

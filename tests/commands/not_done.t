@@ -74,7 +74,7 @@ If raftsim is the storage, the checksums are its own.
   witnesses not tested --set does not fit its scenarios
   priorities not tested --set does not fit its scenarios
   quiet not tested --set does not fit its scenarios
-  All scenarios were changed by --set nodes=3, except those that it does not fit, which were left out: churn-members, second-vote, leads-again, figure-8-on-five, single-node, snapshot-over-conflict, learner-returns, refused-requests, joint-minority, witnesses, priorities, quiet, swarm, swarm-hosts, swarm-leases, swarm-long PASSED: 100 runs; 16 scenarios left out by --set (raftsim's built-in library)
+  All scenarios were changed by --set nodes=3, except those that it does not fit, which were left out: churn-members, second-vote, leads-again, figure-8-on-five, single-node, snapshot-over-conflict, learner-returns, refused-requests, joint-minority, witnesses, priorities, quiet, swarm, swarm-hosts, swarm-leases, swarm-long PASSED: 100 runs; 16 scenarios left out by --set (raftsim's built-in Raft)
   $ raftsim merge -v r.json | cmp - out
   $ raftsim test -qv --runs 1 --set raft.pre_vote=false | pick '^pre-vote'
   pre-vote not tested --set does not fit its scenarios

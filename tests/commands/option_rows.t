@@ -9,7 +9,7 @@ What follows from the rows of options: their values, and where they are passed o
   To reproduce it: raftsim run good.json --seed 1 --max-virtual-time 1500us
   [1]
   $ raftsim sweep good.json --seeds 1..2 --time 0.5m --max-wall-time 90.5s -q
-  PASSED: 2 runs (raftsim's built-in library)
+  PASSED: 2 runs (raftsim's built-in Raft)
   $ raftsim shrink unmet.json --time 0.5m -o small.json 2>/dev/null
   $ raftsim run good.json --max-virtual-time 1.5us
   raftsim: --max-virtual-time '1.5us': expected a duration such as 500ms, 1.5s, 5m or 1h, above 0
@@ -41,11 +41,11 @@ What follows from the rows of options: their values, and where they are passed o
 
   $ printf '#!/bin/sh\necho "$*" >>log; exec raftsim "$@"\n' >worker; chmod +x worker
   $ raftsim sweep good.json --seeds 1..2 --command ./worker -q --strict --max-alike 10 --node builtin
-  PASSED: 2 runs (raftsim's built-in library)
+  PASSED: 2 runs (raftsim's built-in Raft)
   $ raftsim sweep good.json --seeds 1..2 --command ./worker -q --rules --guided -m 0x10000 \
   >   --max-virtual-time 1.5m --double-check 2 --max-alike 3 -f kept
   1 of the runs made twice and compared step by step
-  PASSED: 2 runs (raftsim's built-in library)
+  PASSED: 2 runs (raftsim's built-in Raft)
   $ cat log
   run --json --seeds=1..2 --failures raftsim-failures -- good.json
   run --json --rules --max-steps=65536 --max-virtual-time=90000ms --double-check=2 --seeds=1..2 --guided --failures kept --max-alike=3 -- good.json
@@ -206,9 +206,9 @@ The released meanings stay.
   "verdict":"as_expected"
   "verdict":"as_expected"
   $ raftsim run good.json -q -t ./10s && raftsim run good.json -q --trace 20s && raftsim run good.json -q -t 30 && ls ?0*
-  1 of 1 scenario as expected (raftsim's built-in library)
-  1 of 1 scenario as expected (raftsim's built-in library)
-  1 of 1 scenario as expected (raftsim's built-in library)
+  1 of 1 scenario as expected (raftsim's built-in Raft)
+  1 of 1 scenario as expected (raftsim's built-in Raft)
+  1 of 1 scenario as expected (raftsim's built-in Raft)
   10s
   20s
   30
@@ -229,7 +229,7 @@ The released meanings stay.
   nodes is a key of scenarios; use --set nodes=3
   Faults are written in a scenario file; see 'raftsim help scenarios'.
   $ cp good.json nodes=3; raftsim run nodes=3 -q
-  1 of 1 scenario as expected (raftsim's built-in library)
+  1 of 1 scenario as expected (raftsim's built-in Raft)
 
 ## A missing dash or letter is named
 

@@ -45,13 +45,13 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
   $ sed 's/"violation": "linearizability"/"commits_at_least": 0/; s/"set": [0-9][0-9]*/"set": 0/' \
   >   ../scenarios/lease-beyond-drift.json >rule.json
   $ raftsim run rule.json --rules | pick ^FAILED
-  FAILED: the rule lease_excludes_leaders was broken (raftsim's built-in library)
+  FAILED: the rule lease_excludes_leaders was broken (raftsim's built-in Raft)
   [1]
   $ raftsim run rule.json --rules --allow lease_excludes_leaders | tail -n 1
-  ALLOWED: lease_excludes_leaders is waived by --allow (raftsim's built-in library)
+  ALLOWED: lease_excludes_leaders is waived by --allow (raftsim's built-in Raft)
   $ sed -i 's/"commits_at_least": 0/"commits_at_least": 100000/' rule.json
   $ raftsim run rule.json --rules --allow lease_excludes_leaders | pick ^FAILED
-  FAILED: the rule lease_excludes_leaders was broken (raftsim's built-in library)
+  FAILED: the rule lease_excludes_leaders was broken (raftsim's built-in Raft)
   [1]
 
 ## --allow waives a death
@@ -82,7 +82,7 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
   $ figures leader-crash --election-timeout 15s
   virtual time 504 leaders 2 elected, highest term 2 commits 5 AS EXPECTED
   $ raftsim sweep - --election-timeout 1500ms --max-virtual-time 20s --seeds 1..1 -q <s.json
-  PASSED: 1 run (raftsim's built-in library)
+  PASSED: 1 run (raftsim's built-in Raft)
   $ refused raftsim run s.json --election-timeout 2h
   raftsim: --election-timeout '2h': expected a duration from 1ms to 1h, such as 1.5s
 

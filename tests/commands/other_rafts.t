@@ -19,7 +19,7 @@ The shipped scenarios on Rafts other than the built-in one, and the key "other_r
   NOT TESTED: the scenario needs transfer, which this Raft lacks
   [1]
   $ verdict single-server-2015
-  NOT TESTED: the scenario needs the built-in library
+  NOT TESTED: the scenario needs the built-in Raft
   [1]
   $ run transfer --json | pick -o '"verdict":"[a-z_]*"|"lacks":[^]]*]'
   "verdict":"not_tested"
@@ -29,27 +29,27 @@ The shipped scenarios on Rafts other than the built-in one, and the key "other_r
   "needs_builtin":true
   [1]
   $ run ../scenarios/{first-election,single-server-2015}.json -q --junit report.xml | unnamed
-  ../scenarios/single-server-2015.json: the scenario needs the built-in library
+  ../scenarios/single-server-2015.json: the scenario needs the built-in Raft
   1 of 2 scenarios as expected, 1 needs what this Raft lacks
   $ pick -o '<skipped[^>]*>' <report.xml
-  <skipped message="the scenario needs the built-in library"/>
+  <skipped message="the scenario needs the built-in Raft"/>
   $ run single-server-2015 --seeds 1..2 | tail -n 1 | unnamed
   UNDECIDED: no scenario could be tested
   [1]
   $ raftsim sweep single-server-2015 --seeds 1..10 -j 1 --node $node --junit report.xml 2>/dev/null | pick -o '[0-9]+ of 10 .*|clean.*|/other_rafts.*'
   10 of 10 seeds safe, but NOT TESTED (1 to 10)
-  /other_rafts/need (every seed): the scenario needs the built-in library, so only safety was checked
+  /other_rafts/need (every seed): the scenario needs the built-in Raft, so only safety was checked
   [1]
   $ grep -c '<skipped' report.xml
   1
   $ raftsim explain single-server-2015 --node $node | pick 'Only safety'
-  Only safety is checked: the scenario needs the built-in library.
+  Only safety is checked: the scenario needs the built-in Raft.
   [1]
   $ verdict single-server-2015 --strict
   FAILED: a part of the scenario tested nothing, or not what it seems to (--strict)
   [1]
 
-## The key changes nothing for the built-in library, and --set wins over it
+## The key changes nothing for the built-in Raft, and --set wins over it
 
   $ scenario '"expect": {"commits_at_least": 99999, "leader": "none"},
   >   "other_rafts": {"any_pace": true, "set": ["expect.leader=null"]}' >s.json
@@ -138,7 +138,7 @@ Even at any pace, commands have to be committed.
   $ run first-election leader-crash no-majority nodes-{1,4} vote-{kept,lost} torn-entry disk-full hung-disk transfer lying-disks -q 2>/dev/null | tail -n 1
   10 of 12 scenarios as expected, 2 need what this Raft lacks (--node my_node.py)
 
-A vote is really lost, or kept, as with the built-in library.
+A vote is really lost, or kept, as with the built-in Raft.
 
   $ run vote-{kept,lost} --set other_rafts=null --set disk.loses_unsynced=true -q
   2 of 2 scenarios as expected (--node my_node.py)

@@ -3,7 +3,7 @@ Quiet runs, and the event by which they crash a node at each sync. tests/search 
 ## The library survives each combination, and keeps the rules (all)
 
   $ raftsim sweep test/quiet --seeds 1..10164 --rules -q | tail -n 1
-  PASSED: 10164 runs (raftsim's built-in library)
+  PASSED: 10164 runs (raftsim's built-in Raft)
 
 ## The node that has to lead does so, also if the others ignore candidates while they hear a leader (all)
 

@@ -18,7 +18,7 @@ The further families of quiet runs. tests/search has the defects that they find 
   $ for family in logs partitions restarts replies roles requests; do
   >   raftsim sweep test/quiet-$family --seeds 1..372 --rules -q 2>/dev/null | tail -n 1
   > done | uniq -c | squeeze
-  6 PASSED: 372 runs (raftsim's built-in library)
+  6 PASSED: 372 runs (raftsim's built-in Raft)
 
 ## Their runs last until the scripts are over (all)
 

@@ -150,7 +150,7 @@ One seed may lack a nemesis, but not all.
   [1]
   $ with "$(nemesis '"every": "1s", "chance": "50%"')" >a
   $ raftsim run a --strict --seeds 1..20 | pick 'runs as'
-  20 of 20 runs as expected (raftsim's built-in library)
+  20 of 20 runs as expected (raftsim's built-in Raft)
 
 ## Clients and expectations
 
@@ -208,7 +208,7 @@ Some seeds have to transfer leadership, so that step is needed, and no remark na
   $ sweep --json all | pick /nemeses
   /nemeses/0 (every seed): the nemesis "crash" never struck: its first turn would have come after its end
   $ sweep --strict | pick 'FAILED|/faults/0'
-  FAILED: a part of a scenario tested nothing, or not what it seems to (--strict) (raftsim's built-in library)
+  FAILED: a part of a scenario tested nothing, or not what it seems to (--strict) (raftsim's built-in Raft)
   [1]
   $ sweep --strict -q | pick -o '/nemeses/0 \(every seed\)'
   /nemeses/0 (every seed)
@@ -223,4 +223,4 @@ Some seeds have to transfer leadership, so that step is needed, and no remark na
 Reports of older versions have none.
 
   $ sed 's/,"remarks":\[[^]]*\]//' all >old; raftsim merge old --strict | pick ^PASSED
-  PASSED: 60 runs (raftsim's built-in library)
+  PASSED: 60 runs (raftsim's built-in Raft)

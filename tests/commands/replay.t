@@ -21,7 +21,7 @@ they, or the code that runs, are not what they were.
   Saved in: f/few-1.json
   $ replay | pick 'STILL|identical|^To reproduce'
   To reproduce it: raftsim replay f/few-1.json
-  STILL FAILING in the same way (raftsim's built-in library)
+  STILL FAILING in the same way (raftsim's built-in Raft)
   The run is identical to the recorded one, byte for byte.
   [1]
   $ replay --json | pick -o '"replay".*same_hash":true'
@@ -53,10 +53,10 @@ Saving it again leaves nothing else there.
   $ keep
   [1]
   $ edited '' | pick STILL
-  STILL FAILING in the same way (raftsim's built-in library)
+  STILL FAILING in the same way (raftsim's built-in Raft)
   [1]
   $ edited 's/"seed": "1"/"seed": "77"/' | pick -A 1 STILL
-  STILL FAILING in the same way (raftsim's built-in library)
+  STILL FAILING in the same way (raftsim's built-in Raft)
   The run is identical to the recorded one, byte for byte.
   [1]
 
@@ -65,7 +65,7 @@ Saving it again leaves nothing else there.
   $ keep
   [1]
   $ edited 's/least": 999/least": 9/' --search 0 | pick -A 1 --no-group-separator 'FIXED|^The recorded'
-  FIXED: the same steps no longer fail (raftsim's built-in library)
+  FIXED: the same steps no longer fail (raftsim's built-in Raft)
   The run is identical to the recorded one, byte for byte.
   The recorded failure was:
   expectation: /expect/commits_at_least
@@ -73,7 +73,7 @@ Saving it again leaves nothing else there.
   "end":"fixed"
   "state":"fixed"
   $ edited 's/"commits_at_least": 999/"elections_at_least": 99/' | pick FAILS
-  FAILS DIFFERENTLY (raftsim's built-in library)
+  FAILS DIFFERENTLY (raftsim's built-in Raft)
   [1]
 
 ## It says where the run diverged

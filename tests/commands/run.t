@@ -17,11 +17,11 @@ Two nemeses, each of which acts in any seed.
 ## Seeds have 64 bits
 
   $ good --seed 0 | pick ', seed'
-  standard input, seed 0 (raftsim's built-in library)
+  standard input, seed 0 (raftsim's built-in Raft)
   $ good --seed 18446744073709551615 | pick ', seed'
-  standard input, seed 18446744073709551615 (raftsim's built-in library)
+  standard input, seed 18446744073709551615 (raftsim's built-in Raft)
   $ good --seed 0xFFFFffffFFFFffff | pick ', seed'
-  standard input, seed 18446744073709551615 (raftsim's built-in library)
+  standard input, seed 18446744073709551615 (raftsim's built-in Raft)
   $ for seed in 18446744073709551616 0x10000000000000000 -1 ' 1' 1e3 0x ''; do
   >   refused good --seed "$seed"
   > done
@@ -48,13 +48,13 @@ Two nemeses, each of which acts in any seed.
   CHECKS WERE OFF
   $ unmet --seed 9 | pick -o '^/expect/[a-z_]*: expected|^FAILED.*|^To .*'
   /expect/commits_at_least: expected
-  FAILED: an expectation was not met (raftsim's built-in library)
+  FAILED: an expectation was not met (raftsim's built-in Raft)
   To reproduce it with the same input: raftsim run - --seed 9
   To explain it with the same input: raftsim explain - --seed 9
   [1]
   $ violated --details | pick '^(The last steps|FAILED|To )'
   The last steps before the failure:
-  FAILED: progress was violated (raftsim's built-in library)
+  FAILED: progress was violated (raftsim's built-in Raft)
   To reproduce it with the same input: raftsim run - --seed 1
   To explain it with the same input: raftsim explain - --seed 1
   [1]
@@ -62,17 +62,17 @@ Two nemeses, each of which acts in any seed.
 ## A run that is stopped at a limit is undecided
 
   $ good --max-steps 10 | pick UNDECIDED
-  UNDECIDED: stopped by --max-steps (raftsim's built-in library)
+  UNDECIDED: stopped by --max-steps (raftsim's built-in Raft)
   [1]
   $ good --max-virtual-time 500ms | pick '^(UNDECIDED|To reproduce)'
-  UNDECIDED: stopped by --max-virtual-time (raftsim's built-in library)
+  UNDECIDED: stopped by --max-virtual-time (raftsim's built-in Raft)
   To reproduce it with the same input: raftsim run - --seed 1 --max-virtual-time 500ms
   [1]
   $ good --max-virtual-time 500ms --json | members verdict
   "verdict":"time_limit"
   [1]
   $ good --max-virtual-time 1h | pick 'AS EXPECTED'
-  AS EXPECTED (raftsim's built-in library)
+  AS EXPECTED (raftsim's built-in Raft)
   $ refused good --max-virtual-time 0s
   raftsim: --max-virtual-time '0s': expected a duration such as 500ms, 1.5s, 5m or 1h, above 0
 
@@ -117,7 +117,7 @@ is. On this kind of socket, each write is a message.
 ## It runs a range of seeds
 
   $ good --seeds 3..5 2>/dev/null
-  3 of 3 runs as expected (raftsim's built-in library)
+  3 of 3 runs as expected (raftsim's built-in Raft)
   $ good --seeds 3..5 --json | members seed
   "seed":"3"
   "seed":"4"
@@ -141,7 +141,7 @@ is. On this kind of socket, each write is a message.
   "seed":"16"
   "seed":"17"
   $ good --seeds 18446744073709551614..18446744073709551615 2>/dev/null
-  2 of 2 runs as expected (raftsim's built-in library)
+  2 of 2 runs as expected (raftsim's built-in Raft)
   $ refused good --seeds 3..5 - /nowhere | pick nowhere
   raftsim: /nowhere: No such file or directory
   $ good --seeds 3..5 --trace - | pick '^# standard input, seed'
@@ -152,13 +152,13 @@ is. On this kind of socket, each write is a message.
 ## It runs seeds until one fails
 
   $ unmet --seeds 3..5 --until-failure | pick 'as expected'
-  0 of 1 run as expected (raftsim's built-in library)
+  0 of 1 run as expected (raftsim's built-in Raft)
   [1]
   $ unmet --seeds 3..5 --until-failure --json | members seed
   "seed":"3"
   [1]
   $ good --seeds 3..5 --until-failure 2>/dev/null
-  3 of 3 runs as expected (raftsim's built-in library)
+  3 of 3 runs as expected (raftsim's built-in Raft)
   $ unmet --until-failure --seed 8 | pick -o '^standard input, seed [0-9]+: /'
   standard input, seed 8: /
   [1]
@@ -268,9 +268,9 @@ The pauses come from another stream than the crashes.
 ## The worst of several files decides
 
   $ refused good /nowhere | pick 'AS EXPECTED'
-  AS EXPECTED (raftsim's built-in library)
+  AS EXPECTED (raftsim's built-in Raft)
   $ scenario | refused raftsim run /nowhere - | pick 'AS EXPECTED'
-  AS EXPECTED (raftsim's built-in library)
+  AS EXPECTED (raftsim's built-in Raft)
   $ refused unmet /nowhere | pick 'No such file'
   raftsim: /nowhere: No such file or directory
 

@@ -27,7 +27,7 @@ In the order of names, and only what may be a scenario.
   "scenario":"s/b.json"
   "scenario":"s/c.json"
   $ run s --seeds 1..2 2>/dev/null
-  6 of 6 runs as expected (raftsim's built-in library)
+  6 of 6 runs as expected (raftsim's built-in Raft)
   $ refused run empty
   raftsim: no scenario files (*.json) in the folder empty
   $ refused raftsim check good.json empty | pick folder
@@ -63,7 +63,7 @@ This run ends before any answer.
     no.json: cannot be read
       raftsim check no.json
   .
-  2 of 5 scenarios as expected (raftsim's built-in library)
+  2 of 5 scenarios as expected (raftsim's built-in Raft)
   [2]
   $ run good.json good.json | grep -c Failures
   0
@@ -100,7 +100,7 @@ This run ends before any answer.
   unmet-3.json
   $ run unmet.json --seeds 5..30 --failures h | pick -A 1 'more seed'
   unmet.json: 16 more seeds failed like seed 5; not listed or saved (--max-alike 10)
-  0 of 26 runs as expected (raftsim's built-in library)
+  0 of 26 runs as expected (raftsim's built-in Raft)
   [1]
   $ run unmet.json --seeds 1..11 | pick 'more seed'
   unmet.json: 1 more seed failed like seed 1; not listed (--max-alike 10)
@@ -148,17 +148,17 @@ What came from standard input cannot be read again by a command alone.
   $ run - --seed 3 <unmet.json | sed -n 's/^To reproduce it with the same input: //p' >c
   [1]
   $ sh c <unmet.json | pick ', seed'
-  standard input, seed 3 (raftsim's built-in library)
+  standard input, seed 3 (raftsim's built-in Raft)
   [1]
   $ run - --seed 3 --failures f <unmet.json | sed -n 's/^To reproduce it: //p' >c
   [1]
   $ sh c | pick STILL
-  STILL FAILING in the same way (raftsim's built-in library)
+  STILL FAILING in the same way (raftsim's built-in Raft)
   [1]
   $ run - --seeds 3..4 --failures g <unmet.json | sed -n 's/^To reproduce the first failure: //p' >c
   [1]
   $ sh c | pick STILL
-  STILL FAILING in the same way (raftsim's built-in library)
+  STILL FAILING in the same way (raftsim's built-in Raft)
   [1]
   $ run /dev/stdin --seeds 3..4 <unmet.json | pick '^To reproduce'
   To reproduce the first failure with the same input: raftsim run /dev/stdin --seed 3
@@ -178,11 +178,11 @@ What came from standard input cannot be read again by a command alone.
 ## It can be quiet
 
   $ run -q good.json 2>/dev/null
-  1 of 1 scenario as expected (raftsim's built-in library)
+  1 of 1 scenario as expected (raftsim's built-in Raft)
   $ run -q good.json good.json 2>/dev/null
-  2 of 2 scenarios as expected (raftsim's built-in library)
+  2 of 2 scenarios as expected (raftsim's built-in Raft)
   $ run --quiet good.json unmet.json | pick -o '^FAILED.*|compared$'
-  FAILED: an expectation was not met (raftsim's built-in library)
+  FAILED: an expectation was not met (raftsim's built-in Raft)
   [1]
 
 ## It shows how far it is, on a terminal (all)

@@ -21,10 +21,10 @@ Only the timeline of the script and the expectations may make a pass longer. The
       leader of term 2 without entry 26 of term 1, which node 1 had committed in
       term 1; the log of node 1 has no entry 26 (its log ends at 10).
   
-  s.json, seed 1 (raftsim's built-in library)
+  s.json, seed 1 (raftsim's built-in Raft)
     --details prints the whole summary, and -v the trace too.
   
-  FAILED: leader_completeness was violated (raftsim's built-in library)
+  FAILED: leader_completeness was violated (raftsim's built-in Raft)
   To reproduce it: raftsim run s.json --seed 1
   To explain it: raftsim explain s.json --seed 1
   [1]
@@ -77,7 +77,7 @@ Only the timeline of the script and the expectations may make a pass longer. The
 
   $ scenario '"nodes": 5, "faults": [{"at": "400ms", "partition": [["leader", "a follower"], "rest"], "for": "500ms"}]' >s.json
   $ raftsim run s.json >out; grep -v 'other properties' out
-  s.json, seed 1 (raftsim's built-in library)
+  s.json, seed 1 (raftsim's built-in Raft)
     x
   
     0.174 s  node 1 becomes leader of term 1
@@ -97,7 +97,7 @@ Only the timeline of the script and the expectations may make a pass longer. The
     progress_within 10s: 3 waits for a commit took at most 0.282 s; it does not
       limit the 0.500 s with faults
   
-  AS EXPECTED (raftsim's built-in library)
+  AS EXPECTED (raftsim's built-in Raft)
   $ raftsim run s.json --double-check 1 | grep -v 'double check' | diff - out
   $ raftsim run s.json --details | pick '^hash|Safety'
   hash 4eb669cd8301bf57

@@ -79,12 +79,12 @@ No snapshot arrives. Nothing else of this scenario matters.
   $ raftsim run lease.json --max-steps 50 --seed 3 --failures f >out
   [1]
   $ refused raftsim shrink f/lease-3.json
-  raftsim: f/lease-3.json: there is nothing to shrink, because the run did not fail: it was stopped at a limit (raftsim's built-in library)
+  raftsim: f/lease-3.json: there is nothing to shrink, because the run did not fail: it was stopped at a limit (raftsim's built-in Raft)
   $ raftsim explain f/lease-3.json | unwrap | pick -o 'the run was stopped at its limit'
   the run was stopped at its limit
   [1]
   $ sed 's/elections_at_most": 0/commits_at_least": 999/' few.json >x; refused raftsim shrink x --seed 1
-  raftsim: x: cannot shrink this failure, because any run that does less also misses the expectation; name an implementation that meets it with --control (raftsim's built-in library)
+  raftsim: x: cannot shrink this failure, because any run that does less also misses the expectation; name an implementation that meets it with --control (raftsim's built-in Raft)
 
 ## It gives a test that correct code passes (all)
 
@@ -105,7 +105,7 @@ tick.so makes no snapshots.
   /expect/snapshots_at_least: expected at least 1 snapshot, saw 0
   [1]
   $ raftsim run min.json | pick 'AS EXPECTED'
-  AS EXPECTED (raftsim's built-in library)
+  AS EXPECTED (raftsim's built-in Raft)
   $ refused raftsim shrink snapshots.json --node $tick --control false
   raftsim: snapshots.json: cannot shrink this failure, because false does not meet the expectation either; name an implementation that does with --control
 
@@ -129,7 +129,7 @@ The control is a command; one that fails as well; one that does not exist.
   >   "workload": {"clients": 0},
   >   "expect": {"terms_at_most": 1, "progress_within": "never"}' >split.json
   $ raftsim shrink split.json --time 10m 2>&1 >/dev/null | unwrap | pick -o 'split.json, seed 1: expectation .* from '
-  split.json, seed 1: expectation (raftsim's built-in library) from
+  split.json, seed 1: expectation (raftsim's built-in Raft) from
 
 ## The result is the same whatever the number of jobs (all)
 
@@ -229,7 +229,7 @@ The control passes the failure as it came, and then waits for the interrupt.
   $ refused raftsim shrink none.json
   raftsim: none.json: No such file or directory
   $ scenario >good.json; refused raftsim shrink good.json
-  raftsim: good.json: there is nothing to shrink, because the run ended as expected (raftsim's built-in library)
+  raftsim: good.json: there is nothing to shrink, because the run ended as expected (raftsim's built-in Raft)
   $ refused lease -j 0
   raftsim: --jobs '0': expected a number from 1 to 1024, decimal or 0x hexadecimal
   $ refused lease --time soon

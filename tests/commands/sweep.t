@@ -64,10 +64,10 @@
   $ sweep good.json --seeds 1..60
   good.json: 60 of 60 seeds as expected (1 to 60)
       clean: 95% sure that fewer than 3 in 60 seeds fail
-  PASSED: 60 runs (raftsim's built-in library)
+  PASSED: 60 runs (raftsim's built-in Raft)
   $ sweep good.json --seeds 7..7
   good.json: 1 of 1 seeds as expected (7)
-  PASSED: 1 run (raftsim's built-in library)
+  PASSED: 1 run (raftsim's built-in Raft)
   $ sweep good.json some.json --seeds 1..100 | tee out | sed '/, seed /d'
   good.json: 100 of 100 seeds as expected (1 to 100)
       clean: 95% sure that fewer than 3 in 100 seeds fail
@@ -75,7 +75,7 @@
   To reproduce the first failure: raftsim run some.json --seed 14
   Failures are saved in raftsim-failures.
   To explain the first failure: raftsim explain raftsim-failures/some-14.json
-  FAILED: 8 of 200 runs (raftsim's built-in library)
+  FAILED: 8 of 200 runs (raftsim's built-in Raft)
   [1]
   $ grep -c 'some.json, seed [0-9]*: /expect/commits_at_least: expected at least 43 commits, saw' out
   8
@@ -87,7 +87,7 @@
 The command that repeats the first failure does so.
 
   $ $(sed -n 's/^To reproduce.*: //p' out) | pick FAILED
-  FAILED: an expectation was not met (raftsim's built-in library)
+  FAILED: an expectation was not met (raftsim's built-in Raft)
   [1]
 
 Only more than was expected is a matter of size.
@@ -164,24 +164,24 @@ Deaths are alike, too.
   $ sed 's/"kind":"[^"]*",//g' r >old; raftsim merge old | tail -n 3
   unmet.json: 80 more seeds failed like seed 1; not listed (--max-alike 10)
   To reproduce the first failure: raftsim run unmet.json --seed 1
-  FAILED: 90 of 90 runs (raftsim's built-in library)
+  FAILED: 90 of 90 runs (raftsim's built-in Raft)
   [1]
 
 ## It takes folders and streams
 
   $ cat good.json | sweep /dev/stdin --seeds 1..2 | pick ^PASSED; ls
-  PASSED: 2 runs (raftsim's built-in library)
+  PASSED: 2 runs (raftsim's built-in Raft)
   good.json
   some.json
   $ cat some.json | sweep - --seeds 14..14 >out
   [1]
   $ $(sed -n 's/^To reproduce.*: //p' out) | pick FAILED
-  FAILED: an expectation was not met (raftsim's built-in library)
+  FAILED: an expectation was not met (raftsim's built-in Raft)
   [1]
   $ mkdir s; cp good.json s/b.json; cp good.json s/a.json; sweep s --seeds 1..2
   s/a.json: 2 of 2 seeds as expected (1 to 2)
   s/b.json: 2 of 2 seeds as expected (1 to 2)
-  PASSED: 4 runs (raftsim's built-in library)
+  PASSED: 4 runs (raftsim's built-in Raft)
 
 Not everything below /dev is a stream.
 
@@ -192,10 +192,10 @@ Not everything below /dev is a stream.
 ## It can be quiet
 
   $ raftsim sweep good.json --seeds 1..60 --quiet
-  PASSED: 60 runs (raftsim's built-in library)
+  PASSED: 60 runs (raftsim's built-in Raft)
   $ raftsim sweep some.json good.json --seeds 1..25 -q 2>&1 | pick 'as expected|^To reproduce|^FAILED'
   To reproduce the first failure: raftsim run some.json --seed 14
-  FAILED: 2 of 50 runs (raftsim's built-in library)
+  FAILED: 2 of 50 runs (raftsim's built-in Raft)
   [1]
 
 ## All is the same whatever the number of workers (all)

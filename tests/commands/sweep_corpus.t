@@ -244,7 +244,7 @@ A merged report keeps the doubt, even if a report of an older release says "fixe
   $ again --junit - | pick -A 8 'name="corpus"' | sed 's/\(fails differently: \).*/\1.../'
   <testsuite name="corpus" tests="3" failures="2" errors="0" skipped="0" time="0">
   <properties>
-  <property name="implementation" value="raftsim's built-in library"/>
+  <property name="implementation" value="raftsim's built-in Raft"/>
   </properties>
   <testcase classname="raftsim.corpus" name="some-14.json" time="0">
   <system-out>fixed; it was: expectation: /expect/commits_at_least</system-out>

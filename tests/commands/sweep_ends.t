@@ -70,7 +70,7 @@ A script that runs it with '&' and is interrupted ends alone.
   $ worker 30 'echo >begun; until [ -e go ]; do sleep 0.02; done; pass'
   $ raftsim sweep good.json --seeds 1..60 --command ./worker >out 2>err &
   $ await test -s begun; kill -INT $!; : >go; wait $! && tail -n 1 out
-  PASSED: 60 runs (raftsim's built-in library)
+  PASSED: 60 runs (raftsim's built-in Raft)
 
 ## Without a terminal, a short sweep tells only how long it took
 

@@ -35,7 +35,7 @@ Seeds within a batch learn from those before them.
   $ repeat=$(first_guided j)
   $ saved=raftsim-failures/s-$(echo "$repeat" | sed 's/.*--seed \([0-9]*\).*/\1/').json
   $ $repeat | pick FAILED
-  FAILED: an expectation was not met (raftsim's built-in library)
+  FAILED: an expectation was not met (raftsim's built-in Raft)
   [1]
   $ raftsim replay $saved | pick identical
   The run is identical to the recorded one, byte for byte.

@@ -33,7 +33,7 @@ Nothing of an old file is left, nor anything beside it.
   x
   1
   $ sweep good.json --seeds 1..2 --json /dev/full | pick ^PASSED
-  PASSED: 2 runs (raftsim's built-in library)
+  PASSED: 2 runs (raftsim's built-in Raft)
   [2]
 
 ## JUnit (all)
@@ -47,7 +47,7 @@ time, because readers calculate with it.
   <testsuites name="raftsim sweep" tests="1" failures="0" errors="0" time="0">
     <testsuite name="sweep" tests="1" failures="0" errors="0" skipped="0" time="0">
       <properties>
-        <property name="implementation" value="raftsim's built-in library"/>
+        <property name="implementation" value="raftsim's built-in Raft"/>
       </properties>
       <testcase classname="raftsim.sweep" name="good.json" time="0"/>
     </testsuite>

@@ -30,7 +30,7 @@ The lines of causes, without the numbers that depend on the swarms.
   quiet passed
   swarms passed
   $ tail -n 1 out; rm out
-  PASSED: 140 runs (raftsim's built-in library)
+  PASSED: 140 runs (raftsim's built-in Raft)
   $ ls
 
 ## The scenarios have the sizes that the manual's table gives them (all)
@@ -67,7 +67,7 @@ No call of the built-in Raft can fail, so the scenarios with such faults get ano
   "floor":{"runs":45,"made":1
   "floor":{"runs":108,"made":1
   [1]
-  $ unwrap <../tools/manual/verdict.md | pick -o 'That is [0-9]+ runs for a Raft without features, and [0-9]+'
+  $ unwrap <../tools/manual/test-plan.md | pick -o 'That is [0-9]+ runs for a Raft without features, and [0-9]+'
   That is 45 runs for a Raft without features, and 108
 
 ## A budget that ends before the floor is no pass, and its advice works (all)
@@ -528,7 +528,7 @@ That finds a stall which does not repeat.
   minority-down not tested the report has no run of it
   elections passed 1 run
   This test was made by an earlier raftsim, which did not make the runs that a
-  UNDECIDED: 20 runs (raftsim's built-in library)
+  UNDECIDED: 20 runs (raftsim's built-in Raft)
   [1]
   $ raftsim merge -v ../tests/failures/test-a6dace16-failed.json | pick '^(\[|saved|elections|FAILED)'
   [1] UNSAFE: exactly_once.logged_without_request, in 2 runs

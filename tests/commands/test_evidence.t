@@ -125,7 +125,7 @@ The node notes what has been printed when it is started for shrinking, whose fol
 ## A report without --node comes with a warning, and the same exit code
 
   $ raftsim test --runs 1 --junit r.xml -q >/dev/null
-  raftsim: warning: without --node, this report is about the built-in library and not your Raft; give --node YOUR_RAFT, or --node builtin
+  raftsim: warning: without --node, this report is about the built-in Raft and not your Raft; give --node YOUR_RAFT, or --node builtin
   [1]
   $ raftsim test --runs 1 --junit r.xml -q --node builtin >/dev/null
   [1]

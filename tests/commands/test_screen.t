@@ -64,7 +64,7 @@ It stays that short with many findings and long names, and its last line keeps t
   $ raftsim test --runs 5 2>&1
   A pass needs 108 runs, but the budget ended after 5. Leave out --time, and give
   --runs 108 or more, or neither option.
-  UNDECIDED: 5 runs; * topics not reached (raftsim's built-in library) (glob)
+  UNDECIDED: 5 runs; * topics not reached (raftsim's built-in Raft) (glob)
   [1]
 
 ## A failed test ends with its cause and a command that works (all)

@@ -68,7 +68,7 @@ class Verdict(unittest.TestCase):
     def test_a_pass_has_a_page_with_its_topics(self):
         report = self.open("--runs", "118", "--set", f"description={json.dumps(MARKUP)}")
         self.assertEqual(self.texts("h1"), ["PASSED: 118 runs"])
-        self.assertIn("built-in library", self.texts("header p")[0])
+        self.assertIn("built-in Raft", self.texts("header p")[0])
         self.assertEqual(self.texts("article"), [])
         rows = dict(zip(self.texts("th"), self.texts("td b")))
         for topic in report["topics"]:

@@ -140,7 +140,7 @@ class Pages(unittest.TestCase):
 
     def test_it_names_the_implementation_and_the_one_that_failed(self):
         self.open()
-        self.assertIn("seed 1 (raftsim's built-in library).", self.text("#about"))
+        self.assertIn("seed 1 (raftsim's built-in Raft).", self.text("#about"))
         command = self.text("#note").splitlines()[-1].split(": ", 1)[1]
         self.assertEqual(shlex.split(command)[1:],
                          ["view", "mine.json", "--node", MARKUP])

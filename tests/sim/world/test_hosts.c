@@ -363,8 +363,9 @@ Test(hosts, a_violation_names_the_disk_that_broke_its_promise)
     cr_assert_eq(result.verdict, SIM_VERDICT_UNEXPECTED);
     cr_expect_eq(result.violation.property, SIM_LEADER_COMPLETENESS);
     cr_expect(strstr(result.violation.text,
-                     "the disk of node 3, like 2 others, lost what it had "
-                     "reported as durable (at 1.000000 s: entries ") != NULL,
+                     "the disks of 3 nodes lost writes that they had "
+                     "reported as durable (node 3 at 1.000000 s: entries ") !=
+                  NULL,
               "%s", result.violation.text);
 }
 

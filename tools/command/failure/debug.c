@@ -196,7 +196,7 @@ static const char *obstacle(const struct program_breakpoint *stop,
     if (program_is_type(type) && !program_declared(type).debugs) {
         return "this program has no debugger; there is pdb for a Raft behind "
                "the Python kit, and gdb for a native server, an adapter or the "
-               "built-in library";
+               "built-in Raft";
     }
     if (artifact->failure.type == FAILURE_NOT_REPEATABLE) {
         return "this run is not reproducible, so it has no step to stop at";

@@ -128,7 +128,7 @@ void regression_remark(const struct sim_scenario *scenario,
                        const struct sim_result *result,
                        struct sim_remarks *remarks)
 {
-    /* The built-in library is only the control for another Raft's file. */
+    /* The built-in Raft is only the control for another Raft's file. */
     bool is_control =
         scenario->shrunk_with != NULL && node_is_builtin(options->node);
     if (result->verdict != SIM_VERDICT_AS_EXPECTED || result->violated ||

@@ -46,7 +46,7 @@ char *features_describe_needs(struct unmet_needs needs)
     struct sim_text text = {0};
     sim_text_put(&text, "the scenario needs ");
     if (needs.builtin) {
-        sim_text_put(&text, "the built-in library");
+        sim_text_put(&text, "the built-in Raft");
     } else {
         features_add(&text, needs.features);
         sim_text_put(&text, ", which this Raft lacks");

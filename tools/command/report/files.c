@@ -44,7 +44,7 @@ void report_files_warn_of_builtin(const struct report_files *files,
     if (node == NULL && (files->json != NULL || files->junit != NULL ||
                          files->lcov != NULL || pages != NULL)) {
         fputs("raftsim: warning: without --node, this report is about the "
-              "built-in library and not your Raft; give --node YOUR_RAFT, or "
+              "built-in Raft and not your Raft; give --node YOUR_RAFT, or "
               "--node builtin\n",
               stderr);
     }

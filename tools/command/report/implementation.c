@@ -20,7 +20,7 @@ char *implementation_describe(const char *node,
 {
     struct sim_text text = {0};
     if (node_is_builtin(node)) {
-        sim_text_put(&text, "raftsim's built-in library");
+        sim_text_put(&text, "raftsim's built-in Raft");
     } else {
         sim_text_put(&text, "--node");
         quoting_add(&text, node);

@@ -13,7 +13,7 @@
 #include "tools/command/cli/strvec.h"
 
 /* Returns one line that is safe to print, to be freed:
- *     raftsim's built-in library
+ *     raftsim's built-in Raft
  *     --node 'ruby my_raft.rb'
  *     --node ./mine, with substituted libraries: a.org/b 1.1 for v1.7.0; ... */
 char *implementation_describe(const char *node,

@@ -16,7 +16,7 @@
 #include "tools/command/runner/request.h"
 
 /* Returns the note for a scenario that another raftsim shrank, or that runs
- * with the built-in library although it was shrunk with another Raft. */
+ * with the built-in Raft although it was shrunk with another Raft. */
 char *origin_of_scenario(const struct run_request *request, const char *program,
                          const char *command, const char *path,
                          const struct sim_scenario *scenario);

@@ -45,7 +45,9 @@ static void print_property(FILE *out, const struct report *report,
         terminal_print(out, TERMINAL_CAUTION, "not evaluated: ");
         fputs(hidden, out);
     } else if (evaluated == 0) {
-        terminal_print(out, TERMINAL_CAUTION, "never evaluated");
+        /* The counts leave out the requests that are tried after the run. */
+        terminal_print(out, TERMINAL_CAUTION,
+                       violated ? "not counted" : "never evaluated");
     } else {
         fputs(property_compared(property, result->compared[property]).text,
               out);

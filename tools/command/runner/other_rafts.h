@@ -22,7 +22,7 @@
 /* What a scenario needs and a node lacks. */
 struct unmet_needs {
     uint32_t features; /* A sum of SIM_FEATURE_... */
-    bool builtin;      /* Whether it needs the built-in library. */
+    bool builtin;      /* Whether it needs the built-in Raft. */
 };
 
 static inline bool unmet_needs_any(struct unmet_needs needs)

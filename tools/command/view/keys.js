@@ -54,6 +54,9 @@ export function buildHelp() {
       "that was committed"],
     ["lines", "messages; thin ones are heartbeats and answers. With a cross: lost. Dashed: " +
       "overtaken by a later one. Dotted: arrived once more"],
+    ["dense hatching", "the node is down. Behind the clients: no request is answered"],
+    ["wide hatching", "the node is paused, is cut off from a majority, or its disk hangs"],
+    ["hatched strip", "a lesser fault of the node, such as a cut link, a slow disk or a wrong clock"],
     ["pale stripes", "messages that are too many to draw; zoom in to see each"],
     ["numbers", "the steps of the story"],
     ["1 to 9", "hide or show that node"],

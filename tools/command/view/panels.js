@@ -134,9 +134,9 @@ export function buildNarrative(scene, choose) {
   if (decided) {
     const always = decided.moments[0].failed === decided.tries;
     add("When it was decided", always
-      ? "The faults alone lead to it, whatever chance does."
-      : `From ${secondsOf(decided.always_us)} on, it fails whatever chance does. The red curve ` +
-        "below shows how often it fails if chance goes another way from a moment on.");
+      ? "These faults cause the failure with every seed that was tried."
+      : `From ${secondsOf(decided.always_us)} on, the run fails with every seed that was tried. ` +
+        "The red curve below shows how often it fails if the seed changes at a given moment.");
   }
   if (repeat) {
     parts.push(make("h2", "To run it again"), make("code", repeat));

@@ -58,7 +58,7 @@ static const struct help_line exit_status[] = {
 
 static const struct help_line examples[] = {
     {NULL,
-     "Compare a Raft in Python with the built-in one, with ten seeds each:"},
+     "Compare a Raft in Python with the built-in Raft, with ten seeds each:"},
     {"raftsim help template > template.py", NULL},
     {"raftsim compare first-election --node builtin --node template.py", NULL},
     {NULL, "Compare them on three nodes, and save the tables:"},

@@ -330,11 +330,14 @@ static void print_when_decided(const struct inevitability *inevitability,
     print_paragraph("When it was decided", text, out);
     inevitability_print(inevitability, out);
     if (inevitability->points[0].failed == inevitability->tries) {
-        fputs("    So the faults alone lead to it, whatever chance does.\n",
+        fputs("    These faults cause the failure with every seed that was "
+              "tried.\n",
               out);
     } else {
-        fprintf(out, "    From %s on, it fails whatever chance does.\n",
-                sim_seconds(inevitability->always_us).text);
+        fprintf(
+            out,
+            "    From %s on, the run fails with every seed that was tried.\n",
+            sim_seconds(inevitability->always_us).text);
     }
 }
 

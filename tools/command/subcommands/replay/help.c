@@ -94,7 +94,7 @@ static const struct help_line debugging[] = {
             "guilty line, or the one that crashes. If that is not known, "
             "or with --step, it stops where the library begins to handle the "
             "step's input. It stops in the node's step() if that calls no line "
-            "of the library, and for the built-in library. 'run' repeats the "
+            "of the library, and for the built-in Raft. 'run' repeats the "
             "replay up to there. The exit status is gdb's."},
     {"gdb, native",
      "For a server in the native kit, built with -g. gdb attaches itself to "

@@ -84,7 +84,7 @@ static const struct help_line json[] = {
     {"lacks, is_without", "'lacks': required, optional; with joint_consensus "
                           "for 'joint'"},
     {"needs_builtin",
-     "true if the key other_rafts needs the built-in library; with any unmet "
+     "true if the key other_rafts needs the built-in Raft; with any unmet "
      "need, a safe run's verdict is not_tested"},
     {"leaderless_us", "'availability', with observed_us, recoveries, "
                       "longest_recovery_us, and their sum recovery_us"},
@@ -143,7 +143,7 @@ static const struct help_line examples[] = {
 };
 
 static const struct help_line common_options[] = {
-    {"node", "the Raft to run (default: raftsim's own)"},
+    {"node", "the Raft to run (default: the built-in Raft)"},
     {"seed", "use this seed instead of the scenario's own"},
     {"seeds", "run each of these seeds"},
     {"set", "change a key of the scenario, such as nodes=3"},

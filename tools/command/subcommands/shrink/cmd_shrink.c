@@ -161,7 +161,7 @@ static void show_progress(struct shrink *shrink)
 }
 
 /* Loads the node that was typed, or else that of `artifact`, the saved failure
- * at `path`, which may be NULL. The built-in library is the default control for
+ * at `path`, which may be NULL. The built-in Raft is the default control for
  * any other node, and has none itself. */
 static enum exit_code choose_node(struct shrinker *command,
                                   struct artifact *artifact, const char *path)

@@ -135,7 +135,7 @@ static const struct help_line examples[] = {
 };
 
 static const struct help_line common_options[] = {
-    {"node", "the Raft to run (default: raftsim's own)"},
+    {"node", "the Raft to run (default: the built-in Raft)"},
     {"seeds", "run each of these seeds"},
     {"time", "run seeds for this long"},
     {"set", "change a key of the scenario, such as nodes=3"},

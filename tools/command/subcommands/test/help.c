@@ -28,7 +28,7 @@ static const struct help_line description[] = {
            "It returns, may crash at each sync of its recovery, and the "
            "cluster then has to depend on it."},
     {NULL, "A pass needs the required runs: a fixed set with most topics on 3, "
-           "4 and 5 nodes. 'raftsim help verdict' lists them. Without --time "
+           "4 and 5 nodes. 'raftsim help test-plan' lists them. Without --time "
            "and --runs, the test takes as long as they need, unless it has "
            "failed already. If a budget ends first, the verdict is UNDECIDED. "
            "--runs required makes these runs and no more."},
@@ -125,11 +125,11 @@ static const struct help_line examples[] = {
     {"raftsim help example > my_raft.py", NULL},
     {"raftsim help example-node > my_node.py", NULL},
     {"raftsim test --node my_node.py --runs 70", NULL},
-    {NULL, "Test it with other seeds, and write a report for CI:"},
+    {NULL, "Test it with other seeds, and write a JUnit report:"},
     {"raftsim test --node my_node.py --start-from 500 --junit t.xml --runs 70",
      NULL},
     {NULL,
-     "Make the same runs of raftsim's own Raft on any machine, in two shards:"},
+     "Make the same runs of the built-in Raft on any machine, in two shards:"},
     {"raftsim test --runs 200 --shard 1/2 --json 1.json", NULL},
     {"raftsim test --runs 200 --shard 2/2 --json 2.json", NULL},
     {"raftsim merge 1.json 2.json", NULL},
@@ -137,7 +137,7 @@ static const struct help_line examples[] = {
 };
 
 static const struct help_line common_options[] = {
-    {"node", "the Raft to test (default: raftsim's own)"},
+    {"node", "the Raft to test (default: the built-in Raft)"},
     {"time", "search for this long (default: about a minute)"},
     {"runs", "make N runs, or only those that a pass needs"},
     {"start-from", "try other seeds; 'git' takes them from the commit"},

@@ -45,9 +45,8 @@ void test_print_held_properties(const struct test_verdict *verdict, FILE *out)
 
     add_names(&text, verdict, TEST_HELD_PARTLY);
     if (text.size > 0) {
-        sim_text_put(
-            &text,
-            " held, but raftsim stood in for your code that is not tested");
+        sim_text_put(&text,
+                     " held for the parts of your code that were tested");
     }
     test_print_row(&(const char *){"Partly tested"}, &text, out);
 }
