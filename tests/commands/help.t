@@ -30,7 +30,7 @@ The command tells what it is, what it takes, and what was wrong with a line.
 ## The list of commands fits on a screen
 
   $ raftsim help | pick -o '^[a-z-]+ |.*:$' | xargs
-  raftsim Find failures: test run sweep Understand a failure: explain view shrink replay Other tools: check check-history measure compare merge init build-go help Measure raftsim itself: hunt
+  raftsim Find failures: test run sweep Understand a failure: explain view shrink replay Other tools: check check-history measure compare merge init build-go help
   $ raftsim help | sed -n 1p
   raftsim is a deterministic simulator for Raft.
   $ raftsim help | awk 'NR == 24 || length > 80'
@@ -134,18 +134,19 @@ No word is lost, except for the heads of tables and the languages of code.
 Only the command `check` and the page on what is checked have nearly the same name.
 
   $ for page in measure native protocol scenarios; do raftsim help $page | cmp - <(raftsim help $page.md); done
-  $ raftsim help scenario | cmp - <(raftsim help format)
+  $ page() { echo "$(raftsim help $1 | sed '/^An option of/,$d')"; }
+  $ page scenario | cmp - <(page format)
   $ raftsim help --complete -- help '' | cut -f1 | sed 's/s$//; s/\.md$//' | sort | uniq -d
   check
   $ raftsim help measure | pick '^(OPTIONS|Measuring across settings)$'
   OPTIONS
   Measuring across settings
-  $ raftsim help seed | cmp - <(raftsim help seeds)
+  $ page seed | cmp - <(page seeds)
   $ raftsim help seed | sed -n 1p
   Seeds
   $ raftsim help run | unwrap | pick -o "See 'raftsim help set'"
   See 'raftsim help set'
-  $ raftsim help set | grep '^[A-Z]'
+  $ page set | grep '^[A-Z]'
   Changing a key with --set
 
 A command without its manual still has the tables.

@@ -94,7 +94,7 @@ The Python kit and the native glue pass on changes of the members and transfers.
 
   $ mistake() { native "$1"; raftsim run all.json --node mine.json 2>&1 | unwrap | pick -o '/features.*'; }
   $ mistake 's/"transfer"/"transfers"/'
-  /features/1: "transfers" is not known; did you mean "transfer"? (it can be "members", "transfer", "learners", "joint" or "members_at_commit")
+  /features/1: "transfers" is not known; did you mean "transfer"? (it can be "members", "transfer", "learners", "joint", "members_at_commit" or "requests_at_any_node")
   [2]
   $ mistake 's/"members", /"joint", /'
   /features/0: "joint" needs "members" too

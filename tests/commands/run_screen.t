@@ -15,8 +15,8 @@ Only the timeline of the script and the expectations may make a pass longer. The
   $ scenario "$forget" >s.json; raftsim run s.json
   Node 1 became leader without committed entry 26
     Detected in step 327 (the step that caused it can be earlier):
-      Leader Completeness (paper, Figure 3) was violated at 0.758620 s: the disk
-      of node 3, like 2 others, lost what it had reported as durable (at 0.500000
+      Leader Completeness (paper, Figure 3) was violated at 0.758620 s: the disks
+      of 3 nodes lost writes that they had reported as durable (node 3 at 0.500000
       s: entries 11 to 26), which Raft need not survive. After that, node 1 became
       leader of term 2 without entry 26 of term 1, which node 1 had committed in
       term 1; the log of node 1 has no entry 26 (its log ends at 10).
@@ -94,8 +94,8 @@ Only the timeline of the script and the expectations may make a pass longer. The
     hash                  4eb669cd8301bf57
     The same seed gives this run and this hash. --details prints more.
   Expectations:
-    progress_within 10s: 3 waits for a commit took at most 0.282 s; it does not
-      limit the 0.500 s with faults
+    progress_within 10s: 3 waits for a commit took at most 0.282 s; the 0.500 s
+      with faults do not count
   
   AS EXPECTED (raftsim's built-in Raft)
   $ raftsim run s.json --double-check 1 | grep -v 'double check' | diff - out

@@ -71,7 +71,7 @@ The part of the scenario that a setting leads to, as a saved failure holds it.
   raftsim: --set 'faults.link.dealy=1s': faults.link has no key 'dealy'; did you mean 'faults.link.delay'?
   raftsim: --set 'nodes.min=1s': nodes has no key 'min'; set it as a whole
   raftsim: --set 'host.x=1s': host has no key 'x'; it has timer, written, send, apply, preempts, by_node, comment
-  raftsim: --set 'xyzzy=1s': a scenario has no key 'xyzzy'; it has $schema, description, shrunk_with, needs_timing, continue_after, continue_at, only_rule, machine_version, compose, compose_quiet, seed, nodes, duration, raft, members, snapshots, network, disk, host, clocks, workload, initial, faults, nemeses, expect, other_rafts, comment
+  raftsim: --set 'xyzzy=1s': a scenario has no key 'xyzzy'; it has $schema, description, shrunk_with, needs_timing, continue_after, continue_at, only_rule, machine_version, compose, compose_quiet, quiet_family, seed, nodes, duration, raft, members, snapshots, network, disk, host, clocks, workload, initial, faults, nemeses, expect, other_rafts, comment
   $ refused raftsim run s.json --set faults.3.at=1s
   raftsim: s.json with faults.3.at=1s: "faults" has 2 items, counted from 0
   $ refused raftsim run s.json --set faults.0.at=1ms --set network.links.drop=1% --set nodes=3

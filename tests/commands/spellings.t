@@ -96,7 +96,7 @@ Other spellings in scenarios, and the advice for what is still refused.
   35: /faults/0/crash: "rets" is not known; write a node's number
   67: /faults/1/bridge: "majorty" is not known; write a node's number
   $ refused raftsim check $other --set netwrok.nonsense=1
-  raftsim: --set 'netwrok.nonsense=1': a scenario has no key 'netwrok'; it has $schema, description, shrunk_with, needs_timing, continue_after, continue_at, only_rule, machine_version, compose, compose_quiet, seed, nodes, duration, raft, members, snapshots, network, disk, host, clocks, workload, initial, faults, nemeses, expect, other_rafts, comment
+  raftsim: --set 'netwrok.nonsense=1': a scenario has no key 'netwrok'; it has $schema, description, shrunk_with, needs_timing, continue_after, continue_at, only_rule, machine_version, compose, compose_quiet, quiet_family, seed, nodes, duration, raft, members, snapshots, network, disk, host, clocks, workload, initial, faults, nemeses, expect, other_rafts, comment
 
 ## A value that gives a guess two meanings is refused
 

@@ -9,7 +9,7 @@ What was asked for is evaluated, or the result names it. test_accounts.py draws 
   $ scenario '"faults": [{"at": "300ms", "crash": [1, 2], "for": "600ms"}], "expect": {"progress_within": "1s", "elections_at_most": 9}' >s.json
   $ raftsim run s.json | unwrap | pick -o 'elections_at_most 9: [0-9] elections?|the [0-9.]* s with faults do not count|AS EXPECTED.'
   elections_at_most 9: * election* (glob)
-  it does not limit the 0.600 s with faults
+  the 0.600 s with faults do not count
   AS EXPECTED
 
 ## An expectation that --portable drops is named, and fails --strict
