@@ -74,8 +74,9 @@
 #define STALL_RATE_RUNS_OF_PROGRAM 12u
 #define STALL_RATE_RUNS_OF_LIBRARY 60u
 
-/* A run that stalls is slow, and this many already show a high rate. */
-#define ENOUGH_STALLS 8u
+/* One stalled run of a program can take as long as the whole search has. So
+ * with --no-shrink, its seeds end after this time. */
+#define QUICK_STALL_RATE_US UINT64_C(10000000)
 
 /* For the rate of a step that hangs, a run is given this long. One that is only
  * slow has another site, so it lowers the rate. */
@@ -100,9 +101,7 @@ static void show_runs(struct plan *self, struct driver *driver)
         progress_bar_draw(&test->bar, wall_clock_us() - test->bar.started_us,
                           test->time_us, runs->activity);
     }
-    const struct rate *rate = &runs->artifact.rate;
-    bool has_enough =
-        rate->runs >= runs->least_runs || rate->failed >= ENOUGH_STALLS;
+    bool has_enough = runs->artifact.rate.runs >= runs->least_runs;
     if (driver->end == DRIVER_DONE && wall_clock_us() >= runs->end_us &&
         has_enough) {
         driver_give_up(driver, NULL, NULL);
@@ -187,10 +186,16 @@ static void measure_rate(struct test *test, const struct finding *finding,
                          uint64_t runs, uint64_t time_us)
 {
     const char *saved = finding->example.run.saved_path;
-    struct evidence_runs plan = {
-        test->workers, test, "trying other seeds",
-        .end_us = wall_clock_us() + time_us,
-        .least_runs = test->has_budget ? 0 : least_rate_runs(test, finding)};
+    uint64_t least_runs = least_rate_runs(test, finding);
+    if (least_runs > 0 && test->no_shrink && program_is_type(test->type)) {
+        least_runs = 0;
+        time_us = test->has_budget ? sim_min(time_us, QUICK_STALL_RATE_US)
+                                   : QUICK_STALL_RATE_US;
+    }
+    struct evidence_runs plan = {test->workers, test, "trying other seeds",
+                                 .end_us = wall_clock_us() + time_us,
+                                 .least_runs =
+                                     test->has_budget ? 0 : least_runs};
     struct artifact *artifact = &plan.artifact;
     struct test_source source = {.topic = test_topic_of(TOPIC_FOLLOW_UP)};
     bool has_time = time_us >= MIN_SHRINK_US || plan.least_runs > 0;
