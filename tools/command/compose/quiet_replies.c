@@ -1,6 +1,7 @@
 /* Quiet runs in which an old message arrives when it could pass for a new one:
- * a reply from before a restart comes after a new request of the same kind, or
- * an order to campaign comes after its receiver has ceased to be a voter. */
+ * a reply from before a restart comes after a new request of the same kind, a
+ * snapshot comes after later entries, or an order to campaign comes after its
+ * receiver has ceased to be a voter. */
 #include <stdbool.h>
 #include <stdint.h>
 
@@ -37,6 +38,7 @@ static const struct quiet_phase absences[] = {
 
 enum {
     FOLLOWER,
+    SNAPSHOT,
     CANDIDATE,
     LEADER,
     DUPLICATES,
@@ -73,6 +75,14 @@ static const struct quiet_phase interludes[] = {
                         REQUESTS(0), RESTART_NODE, LATE(105, 100, 200),
                         WRITE(0, "set", "kept"), REQUESTS(REPLY_MS),
                         WRITE(COMMIT_MS, "append", "list"))},
+    /* Late copies arrive both before and after the node's own snapshot. */
+    [SNAPSHOT] = {"its snapshot is overtaken by a repetition and later entries",
+                  STEPS(FIRST_WRITES(1), STEP(COMMIT_MS, NUMBER("crash", NODE)),
+                        LATER_WRITES, OTHERS_COMPACT, LATE(30, COMMIT_MS, 600),
+                        STEP(60, NUMBER("restart", NODE)),
+                        WRITE(CATCH_UP_MS, "append", "list"),
+                        COMPACT(270, NODE), WRITE(COMMIT_MS, "append", "list")),
+                  SNAPSHOTS},
     [CANDIDATE] = {"it campaigns before and after a restart",
                    STEPS(FIRST_WRITES(1),
                          STEP(COMMIT_MS, NUMBER("crash", 1),
@@ -114,6 +124,7 @@ static const struct quiet_phase interludes[] = {
 
 static const uint32_t stories[][QUIET_DIMENSIONS] = {
     {0, FOLLOWER, PLAIN, ACKNOWLEDGES},
+    {0, SNAPSHOT, PLAIN, LEADS},
     {0, REMOVAL, PLAIN, ACKNOWLEDGES},
     {0, DUPLICATES, PLAIN, ACKNOWLEDGES},
     {0, LEADER, PLAIN, ACKNOWLEDGES},
