@@ -34,6 +34,7 @@ class Experiment:
         baseline = self.folder / "left-out-baseline.json"
         baseline.write_text(json.dumps({
             "format": "raftsim baseline", "version": 3, "causes": [NO_CAUSE],
+            "broken_rules": [], "runs": {"churn": 1},
             "scenarios": [name for name in scenarios() if name != scenario]}))
         case = next(case for case in corpus.cases() if case.name == first.name)
         node = self.nodes.build(case, self.label, self.raftsim)
