@@ -122,10 +122,10 @@ reach, whatever chance does.
   >   raftsim explain - --when "${@:2}"
   > }
   $ when '"leader": 2' | pick 'every seed that was tried|(^| )0.000000 s 100%'
-  From 0.000001 s on, it fails whatever chance does.
+  From 0.000001 s on, the run fails with every seed that was tried.
   [1]
   $ when '"commits_at_least": 1000000' | pick 'every seed that was tried'
-  So the faults alone lead to it, whatever chance does.
+  These faults cause the failure with every seed that was tried.
   [1]
   $ when '"commits_at_least": 1000000' --json | pick -o '"decided":[^}]*\},'
   "decided":{"always_us":0,"tries":40,"moments":[{"time_us":0,"failed":40},

@@ -62,7 +62,7 @@ Shards that were built with other libraries do not belong together.
   2 of 2 runs as expected (raftsim's built-in Raft and --node 'python3 good.py', with a substituted library: a.org/<b> 1.1 instead of v1.7)
   $ pick 'Measured with' <m.html
   <p>Measured with raftsim's built-in Raft and --node 'python3 good.py', with a substituted library: a.org/&#60;b&#62; 1.1 instead of v1.7.</p>
-  $ raftsim compare calm.json --seeds 1..1 -j 1 --node builtin --node "$good" --output c.md | pick 'library'
+  $ raftsim compare calm.json --seeds 1..1 -j 1 --node builtin --node "$good" --output c.md | pick 'built-in|library'
   builtin raftsim's built-in Raft
   python3-good.py --node 'python3 good.py', with a substituted library: a.org/<b> 1.1 instead of v1.7
   $ pick 'good.py ?.(,| FILE)' <c.md

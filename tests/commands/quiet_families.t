@@ -31,13 +31,17 @@ The further families of quiet runs. tests/search has the defects that they find 
 
 ## A follower's log gets each relation to what it is sent (all)
 
-  $ for seed in $(seq 112); do raftsim run test/quiet-logs --seed $seed --situations; done | grep 'whose entry has' | sort -u | wc -l
+A snapshot rarely meets a longer log that matches, unless it comes late.
+
+  $ relations() { for seed in $(seq $2); do raftsim run test/quiet-$1 --seed $seed --situations; done | grep 'whose entry has'; }
+  $ { relations logs 112; relations replies 16; } | sort -u | wc -l
   18
 
 A test names the relations that none of its runs has reached.
 
   $ raftsim test --runs 1 -v 2>/dev/null | unwrap | pick -o 'a snapshot for a longer log whose entry has a later term'
   a snapshot for a longer log whose entry has a later term
+  [1]
 
 ## In a partial partition, each Raft is held to what its settings guarantee
 
@@ -90,6 +94,7 @@ A majority that elects no leader has no such excuse.
   A majority never commits in a partial partition
   appended no command
   FAILED
+  [1]
   $ careful mended lonely-leader-mended; bridge --node ./mended.so
   after one commit
   AS EXPECTED
@@ -103,6 +108,7 @@ If it goes on taking them, it is the Raft of the paper's section 6. That gives o
   $ careful declares lonely-leader "$takes; s/type.features = /&SIM_FEATURE_CHECK_QUORUM | /"; bridge --node ./declares.so
   A majority never commits in a partial partition
   FAILED
+  [1]
 
 A Raft that does not recover for another reason fails too. Here, no server votes again once it has an entry.
 
@@ -110,6 +116,7 @@ A Raft that does not recover for another reason fails too. Here, no server votes
   $ bridge --node ./faithful.so
   A majority never commits in a partial partition
   FAILED
+  [1]
 
 ## Requests reach a node that does not lead only if its adapter asks for that (all)
 
@@ -118,9 +125,11 @@ A Raft that does not recover for another reason fails too. Here, no server votes
   $ scenario '"nodes": 5, "members": [1, 2, 3], "faults": [{"at": "500ms", "add": 5, "ask": 4, "optional": true}]' >ask.json
   $ raftsim run ask.json --node ./open.so 2>&1 | pick -o 'SIGABRT' | uniq
   SIGABRT
+  [3]
   $ raftsim run ask.json --node ./screened.so --strict | unwrap | pick -o 'did not reach the code of node 4|SIM_PERMITS_[A-Z_]*' | sort -u
   SIM_PERMITS_REQUESTS_AT_ANY_NODE
   did not reach the code of node 4
+  [1]
   $ for node in open screened; do
   >   raftsim test --node ./$node.so --runs required --stop-after 1 --no-shrink 2>/dev/null | pick -o '^(PASSED|FAILED)'
   > done
@@ -132,9 +141,10 @@ A Raft that does not recover for another reason fails too. Here, no server votes
 
 ## The kit for Python does the same (all)
 
-  $ cp ../tests/python/*.py . && sed -i 's/^        return self.raft.change/        print("asked a", self.raft.role)\n&/' changing.py
-  $ raftsim run test/quiet-requests --portable --node changing.py --trace - | pick -o 'asked a follower' | uniq
-  asked a follower
+  $ cp ../tests/python/*.py . && sed -i 's/^        return self.raft.change/        if self.raft.role != "leader": self.raft.term = 0\n&/' changing.py
+  $ raftsim run test/quiet-requests --portable --node changing.py 2>&1 | pick -o '^FAILED: [a-z_]*'
+  FAILED: monotonic_term
+  [1]
   $ sed -i 's/, "requests_at_any_node"//' changing.py
   $ raftsim run test/quiet-requests --portable --node changing.py --details | unwrap | pick -o 'did not reach the code|AS EXPECTED'
   did not reach the code

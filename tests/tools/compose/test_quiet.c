@@ -69,13 +69,11 @@ Test(quiet, the_released_seeds_keep_their_scenarios)
                  "the digest is 0x%016" PRIx64, found);
 }
 
-Test(quiet, a_family_that_suits_a_node_has_a_required_run)
+Test(quiet, a_node_with_transfers_alone_has_a_required_request)
 {
-    const uint64_t support = COMPOSE_STATE | SIM_FEATURE_TRANSFER;
-    for (enum quiet_family family = 0; family < QUIET_FAMILIES; family++) {
-        uint32_t count = quiet_n_required((struct quiet_runs){family, support});
-        cr_expect_eq(count > 0, family != QUIET_ROLES, "family %d", family);
-    }
+    const struct quiet_runs runs = {QUIET_REQUESTS,
+                                    COMPOSE_STATE | SIM_FEATURE_TRANSFER};
+    cr_expect_gt(quiet_n_required(runs), 0);
 }
 
 /* With one node marked, there are 6, 20 and 90 graphs on three, four and five

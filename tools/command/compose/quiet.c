@@ -113,9 +113,7 @@ uint32_t quiet_n_required(struct quiet_runs runs)
     if (runs.family == QUIET_PARTITIONS) {
         return SHAPES_REQUIRED;
     }
-    const struct quiet_stories *stories = families[runs.family].stories;
-    uint32_t count = count_rows(runs, stories->n_required);
-    return count == 0 && count_rows(runs, stories->n_rows) > 0 ? 1 : count;
+    return count_rows(runs, families[runs.family].stories->n_required);
 }
 
 static uint32_t count_phases(const struct quiet_table *table, uint64_t support)

@@ -49,8 +49,7 @@ enum quiet_family quiet_family_named(const char *name);
 /* Returns the number of seeds in a lap, which is at least 1. */
 uint32_t quiet_lap(struct quiet_runs runs);
 
-/* Returns how many of the first seeds a pass requires. That is 0 only if the
- * node supports no run of the family. */
+/* Returns how many of the first seeds a pass requires, which may be none. */
 uint32_t quiet_n_required(struct quiet_runs runs);
 
 /* Returns the scenario of `seed` in JSON, to be freed. */

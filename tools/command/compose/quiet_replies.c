@@ -64,6 +64,14 @@ enum {
          OBJECT("disk", NUMBER("nodes", NODE), FLAG("hangs", true)),           \
          MS("for", 400))
 
+/* This is for a leader that sends its snapshot only after an answer. */
+#define SNAPSHOT_TWICE(ms)                                                     \
+    STEP(ms,                                                                   \
+         OBJECT("link", NUMBER("from", 1), NUMBER("to", NODE),                 \
+                TEXT("messages", "install_request"),                           \
+                TEXT("delay", "5ms..600ms"), TEXT("duplicate", "100%")),       \
+         MS("for", 70))
+
 #define SIX_READS(ms, node)                                                    \
     READ_AT(ms, node, "kept"), READ_AT(ms, node, "kept"),                      \
         READ_AT(ms, node, "kept"), READ_AT(ms, node, "kept"),                  \
@@ -79,9 +87,9 @@ static const struct quiet_phase interludes[] = {
     [SNAPSHOT] = {"its snapshot is overtaken by a repetition and later entries",
                   STEPS(FIRST_WRITES(1), STEP(COMMIT_MS, NUMBER("crash", NODE)),
                         LATER_WRITES, OTHERS_COMPACT, LATE(30, COMMIT_MS, 600),
-                        STEP(60, NUMBER("restart", NODE)),
-                        WRITE(CATCH_UP_MS, "append", "list"),
-                        COMPACT(270, NODE), WRITE(COMMIT_MS, "append", "list")),
+                        STEP(60, NUMBER("restart", NODE)), SNAPSHOT_TWICE(60),
+                        WRITE(290, "append", "list"), COMPACT(270, NODE),
+                        WRITE(COMMIT_MS, "append", "list")),
                   SNAPSHOTS},
     [CANDIDATE] = {"it campaigns before and after a restart",
                    STEPS(FIRST_WRITES(1),

@@ -51,10 +51,10 @@ static const struct quiet_phase interludes[] = {
 static const uint32_t stories[][QUIET_DIMENSIONS] = {
     {FOLLOWS, ALL_REQUESTS, PLAIN, ACKNOWLEDGES},
     {CANDIDATE, ALL_REQUESTS, PLAIN, LEADS},
+    {FOLLOWS, TRANSFERS, PLAIN, ACKNOWLEDGES},
     {RESTARTED, ALL_REQUESTS, PLAIN, VOTES},
-    {CANDIDATE, TRANSFERS, PLAIN, LEADS},
 };
 
 const struct quiet_stories quiet_requests = {TABLE(absences), TABLE(interludes),
                                              stories, COUNT(stories),
-                                             .n_required = 2};
+                                             .n_required = 3};

@@ -172,7 +172,9 @@ static void add_scenario(struct sim_text *text, struct test_scenario scenario)
     } else if (seeds != 3) {
         sim_text_add(text, " (%s)", sim_count(seeds, "seed").text);
     }
-    if (scenario.max_nodes > 0) {
+    if (scenario.rank == TEST_QUIET) {
+        sim_text_put(text, " (on 3 to 5 nodes)");
+    } else if (scenario.max_nodes > 0) {
         sim_text_add(text, " (on %s)",
                      sim_count(scenario.max_nodes, "node").text);
     } else if (scenario.min_nodes > 0) {
