@@ -351,7 +351,9 @@ static const struct sim_key top_keys[] = {
              "that `raftsim shrink` made this file on. If raftsim cannot "
              "simulate that version, it says that a pass proves little. The "
              "adapters for etcd and libraft also run as in that version, or "
-             "as in version 6 if a shrunk file has none."},
+             "as in version 6 if a shrunk file has none. For any Raft, "
+             "`despite_faults` heals a partial partition at once in versions "
+             "up to 8."},
     {"compose", &compose, .default_text = "`false`",
      .text = "With `true`, each seed [composes](scenarios.md#composed-faults) "
              "the whole scenario for the node. The file then has no other key "

@@ -54,6 +54,16 @@ replay_outdated.t tests what raftsim says about those.
   $ cc -shared -fPIC -I"$(raftsim --includedir)" $released/ad474e2a/adapter/*.c -o my.so
   $ needs LASTING_FAULTS ./my.so
 
+A shrunk scenario whose faults stay keeps its version, although this adapter has no versions of its own.
+
+  $ cp $released/ad474e2a/adapter/my_* .; sed -i 's|2 \* count > |count == |' my_raft.c
+  $ cc -shared -fPIC -I"$(raftsim --includedir)" my_*.c -o all.so
+  $ scenario '"machine_version": 8, "workload": {"clients": 0}, "faults": [{"at": "500ms", "crash": 3}],
+  >   "expect": {"despite_faults": true, "progress_within": "2s"}' >down.json
+  $ raftsim shrink down.json --node ./all.so --runs 30 --output small.json >/dev/null 2>&1
+  $ pick -o '"machine_version": 8' <small.json
+  "machine_version": 8
+
 ## What a native server can see (all)
 
 The hash of such a run may depend on the C library.
