@@ -13,7 +13,8 @@
 
 #define WIDTH 80u
 
-/* What an option means for some commands. It may mean more for others. */
+/* What an option means for some commands. Others may give it another meaning.
+ */
 struct meaning {
     struct sim_phrase term;
     struct sim_text text;
