@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/check/survivable.h"
 #include "sim/clients/clients.h"
+#include "sim/faults/operator.h"
 #include "sim/random/distribution.h"
 #include "sim/run/expectations.h"
 #include "sim/run/internal.h"

@@ -32,6 +32,13 @@ The benchmark of the search, and its corpus.
   'new' has results of another build; choose a new label
   [1]
 
+## A scenario is needed if a defect is not found without it (all)
+
+  $ benchmark $new --only lonely-leader --seconds inf --runs 500 | pick -o 'quiet-partitions'
+  quiet-partitions
+  $ python3 -B ../tests/search/leave_out.py --folder . --margin 1 $new | pick 'needed'
+  test/quiet-partitions finds 1 first; needed for lonely-leader
+
 ## The marked lines are counted in the saved runs, and a symptom is never right (all)
 
   $ [ "$(uname -m)" = x86_64 ] && [ -z "$(left_out symbols)" ] || exit 80

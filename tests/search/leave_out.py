@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Leaves each scenario of `raftsim test` out in turn, and says which of them find a defect
-of their own. It goes on from a search that benchmark.py has stored. README.md describes
-the method."""
+"""Leaves each scenario of `raftsim test` out in turn, and says which of them find a
+defect of their own. It goes on from a search that benchmark.py has stored. README.md
+describes the method."""
 
 import argparse
 import json

@@ -74,7 +74,7 @@ def calls_of(kind: type[Node]) -> list[str]:
 # By each name that Node.features may list: the method or feature that it needs, if any.
 FEATURES = {"members": "change", "transfer": "transfer", "learners": "members",
             "joint": "members", "members_at_commit": "members",
-            "requests_at_any_node": None}
+            "requests_at_any_node": ""}
 
 
 def features_of(kind: type[Node]) -> list[str]:
@@ -91,7 +91,7 @@ def features_of(kind: type[Node]) -> list[str]:
         problems.mistake(f"{kind.__name__}.features is {given!r:.80}. Give some of "
                          f"{', '.join(map(repr, FEATURES))}.")
     for name in known:
-        if FEATURES[name] not in (None, *METHODS, *known):
+        if FEATURES[name] not in ("", *METHODS, *known):
             problems.mistake(f"{kind.__name__}.features has {name!r}, which needs "
                              f"{FEATURES[name]!r} too.")
     return known
