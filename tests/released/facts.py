@@ -74,7 +74,8 @@ def options(build):
     facts = set()
     for command in re.findall(r"^ {4}(\S+)", commands, re.MULTILINE):
         page = raftsim(build, "help", command).stdout
-        for letter, name, value in OPTION.findall(section(page, "OPTIONS")):
+        of_workers = page.partition("\nOPTIONS FOR WORKERS\n")[2]
+        for letter, name, value in OPTION.findall(section(page, "OPTIONS") + of_workers):
             facts.add((command, name + "=" if value else name))
             if letter:
                 facts.add((command, f"{letter},{name}"))
