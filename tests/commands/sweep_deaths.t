@@ -73,11 +73,11 @@ The file is whole, and says what was run.
   $ pick -A 6 '"file"' <raftsim-failures/good-30.json
   "file": "good.json",
   "seed": "30",
+  "machine_version": 9,
   "failure": {
   "what": "died",
   "kind": "killed by SIGSEGV",
   "text": "killed by SIGSEGV"
-  },
   $ tail -n 2 raftsim-failures/good-30.json | squeeze
   "scenario": {"description": "x", "duration": "1s", "seed": "30"}
   }
