@@ -33,11 +33,11 @@ A baseline accepts the known causes of a test, and no others.
 
   $ toy "$(abort_in 3)"; check --update-baseline | last; identities
   Wrote b.json with 1 cause, 1 of them new.
-  PASSED: 45 runs; 1 known cause ended ??% of the runs (glob)
+  PASSED: 45 runs; 1 known cause ended 42% of the runs
   {'crash': 'crash in lead@toy.c from count_votes@toy.c', 'function': 'lead', 'callers': 'count_votes', 'statement': 'if (raft->term == 3) abort(); from if (n > raft->settings.members / 2) { lead(raft);'} False
   $ toy "1i// moved
   > $(abort_in 3)"; check --runs 55 --start-from 9000 --junit r.xml | last
-  PASSED: 55 runs; 1 known cause ended ??% of the runs (glob)
+  PASSED: 55 runs; 1 known cause ended 40% of the runs
   $ pick -A1 'name="known cause' <r.xml | pick -o '<skipped'
   <skipped
   $ toy "$(abort_in 3); $(abort_in 5)"; check --stop-after 1 --json r.json >out
@@ -50,7 +50,7 @@ A baseline accepts the known causes of a test, and no others.
   $ twice='s/free_to = .*/free_to = true;/; s/yes && raft->voted_for == 0/yes/'
   $ toy "$twice"; check --update-baseline | last; identities
   Wrote b.json with 1 cause, 1 of them new.
-  PASSED: 45 runs; 1 known cause ended ??% of the runs (glob)
+  PASSED: 45 runs; 1 known cause ended 24% of the runs
   {'rule': 'one_vote', 'input': 'vote_request', 'function': 'take_ask', 'callers': 'tick_receive'} False
   $ toy "$twice; s/if (n > raft/if (n >= raft/"; check --stop-after 1 --json r.json | last
   FAILED: 1 cause in 1 run; * topics not reached (glob)
@@ -65,7 +65,7 @@ A baseline accepts the known causes of a test, and no others.
   Wrote b.json with 1 cause, 1 of them new.
   $ edit b.json "b['causes'][0]['note'] = 'mine'"; cp b.json good.json
   $ toy "$twice; s/take_ask/take_request/g"; check | last
-  PASSED: 45 runs; 1 known cause ended ??% of the runs (glob)
+  PASSED: 45 runs; 1 known cause ended 24% of the runs
   $ edit b.json "b['causes'][0]['run']['fingerprint'] = 16 * '1'"; check --stop-after 1 | unwrap | pick -o 'It counts as new.*the baseline|FAILED.* runs?'
   It counts as new: the baseline has such a failure in take_ask < tick_receive, but this one is in take_request < tick_receive. If that code was only renamed or moved, update the baseline
   FAILED: 1 cause in 1 run
@@ -185,7 +185,7 @@ A test's update keeps the sweep's rates.
   [3]
   $ raftsim merge 2.json 1.json --baseline b.json --update-baseline | last; cmp b.json whole.json
   Wrote b.json with 1 cause, 1 of them new.
-  PASSED: 45 runs; 1 known cause ended ??% of the runs (glob)
+  PASSED: 45 runs; 1 known cause ended 42% of the runs
   $ refused raftsim merge 1.json 2.json
   raftsim: the shards had --baseline, so give it here too
   $ refused check --shard 1/2 --update-baseline

@@ -98,7 +98,7 @@ A file with "compose" is another scenario for each seed.
 A composed run counts even if no fault could stay at its end.
 
   $ raftsim test $tick --runs 45 --set network.drop=1% -qv | pick '^composed'
-  composed passed ? runs (glob)
+  composed passed 6 runs
 
 ## A failure names the faults that had struck, and is saved with the scenario of its seed (all)
 

@@ -134,8 +134,8 @@ No call of the built-in Raft can fail, so the scenarios with such faults get ano
   determinism passed 1 run
   single-node passed 1 run
   size passed 3 runs
-  composed passed * runs (glob)
-  quiet passed * runs (glob)
+  composed passed 6 runs
+  quiet passed 9 runs
   swarms passed 21 runs
   
   $ unwrap <out | pick -o 'The node does not declare [^.]*|Not tested: [^.]*|[0-9]+ of [0-9]+ rules are off|PASSED.*'
@@ -276,7 +276,7 @@ This one saves no vote while it is the only voter.
 ## With a budget of time, scenarios that only repeat a known failure get no more runs (all)
 
   $ check --node $variants/logged-twice.so --time 1h --stop-after 800 -j 1 --no-shrink | pick -o '^(churn|crashes) UNSAFE [0-9]+'
-  churn UNSAFE \d{2,} (re)
+  churn UNSAFE 72
   crashes UNSAFE 4
   [1]
 
@@ -384,7 +384,7 @@ One counts answers of its earlier term, and one keeps what it knew of its follow
   1
   $ check --node ../build/tests/dies.so --runs 118 --allow died | causes
   [1] allowed: died
-  PASSED: 118 runs; 1 check waived by --allow, which ended * runs early (glob)
+  PASSED: 118 runs; 1 check waived by --allow, which ended 99 runs early
 
 ## A broken contract and a hang are broken too (all)
 
@@ -405,7 +405,7 @@ One counts answers of its earlier term, and one keeps what it knew of its follow
   >   check --node "$follower" --runs 24 --no-shrink --allow contract.program_crashed | causes
   [1] BROKEN: contract.step_refused_input
   [2] allowed: contract.program_crashed: Bad
-  FAILED: 1 cause in 24 runs; 1 check waived by --allow, which ended 2? runs early (glob)
+  FAILED: 1 cause in 24 runs; 1 check waived by --allow, which ended 22 runs early
   [3]
 
 ## The time holds even if no run ends
