@@ -96,6 +96,20 @@
   FAILED
   [1]
 
+The other build's rare stall has the same identity here, and the sweep is too short to show a rise.
+
+  $ build jitters "$jitter; $(sulks 5 '')"
+  $ raftsim sweep s.json --seeds 1..20 -j1 --node often/my.so --against silent/my.so --json r.json 2>&1 | brief
+  It counts as new: with 80 seeds of this scenario, only this build fails so in 11 runs, and only the other in 0
+  FAILED: 3 of 20 runs
+  [1]
+  $ raftsim merge r.json | brief
+  It counts as new: with 80 seeds of this scenario, only this build fails so in 11 runs, and only the other in 0
+  FAILED: 3 of 20 runs
+  [1]
+  $ pair jitters often 10
+  PASSED
+
 A scenario in which the stall is rare does not excuse one in which it is frequent.
 
   $ build slow "$(sulks '(config->election_timeout_us > 170000 ? 1 : 125)' '')"

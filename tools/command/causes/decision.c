@@ -13,6 +13,10 @@
  * than this. Ten runs against none are enough. */
 #define MIN_CHANCE_OF_PAIRS 1e-3
 
+/* A harmless change of timing can move a rate within one scenario, so there it
+ * also has to grow by this factor. */
+#define MIN_LEAP 5u
+
 static bool has_baseline(const struct criteria *criteria)
 {
     return criteria->baseline != NULL && criteria->baseline->path != NULL;
@@ -150,12 +154,32 @@ static struct rates_stratum count_pairs(const struct findings *findings,
     return rates;
 }
 
+bool decision_may_have_risen(const struct findings *findings,
+                             const struct topic_list *topics,
+                             const struct finding *finding)
+{
+    const struct rates_stratum rates = count_pairs(findings, topics, finding);
+    return rates.new_hits > 2 * rates.old_hits;
+}
+
+bool decision_has_leapt(const struct paired_runs *pairs)
+{
+    const struct rates_stratum rates = {.old_hits = pairs->only_there,
+                                        .old_runs = pairs->seeds,
+                                        .new_hits = pairs->only_here,
+                                        .new_runs = pairs->seeds};
+    return pairs->only_here > MIN_LEAP * pairs->only_there &&
+           rates_chance_of_share(&rates) < MIN_CHANCE_OF_PAIRS;
+}
+
 bool decision_has_risen(const struct findings *findings,
                         const struct topic_list *topics,
                         const struct finding *finding)
 {
     const struct rates_stratum rates = count_pairs(findings, topics, finding);
-    return rates_chance_of_share(&rates) < MIN_CHANCE_OF_PAIRS;
+    return rates_chance_of_share(&rates) < MIN_CHANCE_OF_PAIRS ||
+           (decision_has_leapt(&finding->other.own) &&
+            decision_may_have_risen(findings, topics, finding));
 }
 
 bool decision_is_beyond_chance(uint64_t hits, uint64_t runs)

@@ -70,8 +70,17 @@ void decision_judge(const struct findings *findings, struct finding *finding,
 bool decision_has_old_cause(const struct findings *findings,
                             const struct finding *finding);
 
+/* Returns whether this build alone has the finding's signature more than twice
+ * as often as the other build alone, which may be chance. */
+bool decision_may_have_risen(const struct findings *findings,
+                             const struct topic_list *topics,
+                             const struct finding *finding);
+
+/* Returns whether this build fails many times as often, beyond chance. */
+bool decision_has_leapt(const struct paired_runs *pairs);
+
 /* Returns whether the finding's signature is more frequent than in the other
- * build, beyond chance. */
+ * build, beyond chance: in all runs, or in its own scenario. */
 bool decision_has_risen(const struct findings *findings,
                         const struct topic_list *topics,
                         const struct finding *finding);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "tools/command/causes/decision.h"
 #include "tools/command/guard/leaks.h"
 
 const struct test_label test_labels[TEST_RESULTS] = {
@@ -295,6 +296,16 @@ static void join_follow_ups(struct test_follow_up *follow_up,
     }
 }
 
+/* The evidence of a rise holds only for its own scenario, and is never lost. */
+static bool has_better_example(const struct finding *a, const struct finding *b)
+{
+    bool has_leapt = decision_has_leapt(&a->other.own);
+    if (has_leapt != decision_has_leapt(&b->other.own)) {
+        return has_leapt;
+    }
+    return finding_example_compare(&a->example, &b->example) < 0;
+}
+
 static void join(struct finding *there, struct finding *finding)
 {
     assert(there->n_topics == finding->n_topics);
@@ -317,9 +328,10 @@ static void join(struct finding *there, struct finding *finding)
     }
 
     struct finding_example other = finding->example;
-    if (finding_example_compare(&other, &there->example) < 0) {
+    if (has_better_example(finding, there)) {
         other = there->example;
         there->example = finding->example;
+        there->other.own = finding->other.own;
     }
     finding->example = other;
     finding_free(finding);

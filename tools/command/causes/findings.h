@@ -98,6 +98,12 @@ enum finding_standing {
     STANDING_UNCONFIRMED, /* An entry of format 1 may stand for it. */
 };
 
+/* Seeds that both builds have run, and those in which one build has a failure
+ * while the other gets to the end without it. */
+struct paired_runs {
+    uint64_t seeds, only_here, only_there;
+};
+
 /* The evidence on a finding whose runs are not identical in the other build. */
 struct finding_in_other {
     uint64_t signature; /* See identity_signature(); 0 without that build. */
@@ -108,6 +114,7 @@ struct finding_in_other {
     bool is_rare_stall; /* It is accepted by the experiment of stall_kind.h. */
     uint64_t n_runs;    /* All that it has made. The decision sets this. */
     bool is_alike;      /* That build fails alike in each of these very runs. */
+    struct paired_runs own; /* In its own scenario; see own_rate_compare(). */
 };
 
 /* All runs that failed in the same way. */

@@ -67,6 +67,11 @@ static const struct field other_fields[] = {
     {"searched", FIELD_FLAG, FINDING_AT(other.is_searched), FIELD_IF_SET},
     {"alike", FIELD_FLAG, FINDING_AT(other.is_alike), FIELD_IF_SET},
     {"found", FIELD_FLAG, FINDING_AT(other.is_found), FIELD_IF_SET},
+    {"own_seeds", FIELD_NUMBER, FINDING_AT(other.own.seeds), FIELD_IF_SET},
+    {"own_only_here", FIELD_NUMBER, FINDING_AT(other.own.only_here),
+     FIELD_IF_SET},
+    {"own_only_there", FIELD_NUMBER, FINDING_AT(other.own.only_there),
+     FIELD_IF_SET},
     {"rare_stall", FIELD_FLAG, FINDING_AT(other.is_rare_stall), FIELD_IF_SET},
     {0},
 };

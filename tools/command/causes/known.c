@@ -79,7 +79,14 @@ static void add_why_new(struct sim_text *text, const struct finding *finding)
 static void add_rise(struct sim_text *text, const struct finding *finding)
 {
     const struct rates_stratum *rates = &finding->rates;
-    if (is_compared(finding)) {
+    const struct paired_runs *own = &finding->other.own;
+    if (decision_has_leapt(own)) {
+        sim_text_add(text,
+                     "with %" PRIu64 " seeds of this scenario, only this build "
+                     "fails so in %s, and only the other in %" PRIu64,
+                     own->seeds, sim_count(own->only_here, "run").text,
+                     own->only_there);
+    } else if (is_compared(finding)) {
         sim_text_add(
             text,
             "only this build fails so in %s, and only the other in %" PRIu64,

@@ -12,6 +12,7 @@ command_sources += files(
   'other_build.c',
   'other_files.c',
   'other_search.c',
+  'own_rate.c',
   'reference.c',
   'report.c',
   'stall_kind.c',

@@ -14,6 +14,7 @@
 #include "sim/base/text.h"
 #include "tools/command/causes/decision.h"
 #include "tools/command/causes/other_build.h"
+#include "tools/command/causes/own_rate.h"
 #include "tools/command/causes/reference.h"
 #include "tools/command/causes/stall_kind.h"
 #include "tools/command/cli/progress_bar.h"
@@ -368,21 +369,43 @@ static bool run_wider_search(struct search *search, const struct finding *goal,
  * `rate` keeps the result, so that it is measured once. Returns false if that
  * was cut short. */
 static bool weigh_stall(struct search *search, struct finding *finding,
-                        uint64_t n_runs, enum stall_rate *rate)
+                        uint64_t n_runs, enum own_rate *rate)
 {
     /* An attack is rare with any other seed. If the breach that it aimed at is
      * blamed, the other build has to show that breach. */
     bool is_aimed = !search->topics->items[finding->example.topic].has_rate &&
                     identity_has(&finding->identity, IDENTITY_RULE);
-    if (*rate != STALL_RATE_UNKNOWN || is_aimed ||
+    if (*rate != OWN_RATE_UNKNOWN || is_aimed ||
         decision_has_old_cause(search->findings, finding) ||
         !stall_kind_is_old(&search->findings->other, finding)) {
         return true;
     }
     *rate =
-        stall_kind_measure(search->reference, search->tracer, finding, n_runs);
-    finding->other.is_rare_stall = *rate == STALL_RATE_RARE;
-    return *rate != STALL_RATE_UNKNOWN;
+        own_rate_measure(search->reference, search->tracer, finding, n_runs);
+    finding->other.is_rare_stall = *rate == OWN_RATE_RARE;
+    return *rate != OWN_RATE_UNKNOWN;
+}
+
+/* Such a cause would fail even if the other build had it somewhere. A shard
+ * cannot know that, because it has only a part of the rate. */
+static bool has_risen(const struct search *search,
+                      const struct finding *finding)
+{
+    return !search->reference->is_shard &&
+           decision_has_risen(search->findings, search->topics, finding);
+}
+
+/* Returns whether the finding would be accepted, although its identity may
+ * stand for a new defect too. */
+static bool lacks_own_rate(const struct search *search,
+                           const struct finding *finding)
+{
+    return finding->other.own.seeds == 0 && finding->other.runs_only_here > 0 &&
+           search->topics->items[finding->example.topic].has_rate &&
+           identity_is_ambiguous(&finding->identity) &&
+           !failure_is_hang(&finding->id) && !finding->other.is_rare_stall &&
+           is_explained(search, finding) && !has_risen(search, finding) &&
+           decision_may_have_risen(search->findings, search->topics, finding);
 }
 
 static bool search_for(struct search *search, struct finding *finding)
@@ -390,14 +413,9 @@ static bool search_for(struct search *search, struct finding *finding)
     uint64_t n_runs = program_is_type(search->tracer->type)
                           ? FURTHER_RUNS_OF_PROGRAM
                           : FURTHER_RUNS;
-    /* Such a cause would fail even if the other build had it somewhere. A shard
-     * cannot know that, because it has only a part of the rate. */
-    bool has_risen =
-        !search->reference->is_shard &&
-        decision_has_risen(search->findings, search->topics, finding);
     bool good = true;
-    if (!is_explained(search, finding) && !has_risen) {
-        enum stall_rate rate = STALL_RATE_UNKNOWN;
+    if (!is_explained(search, finding) && !has_risen(search, finding)) {
+        enum own_rate rate = OWN_RATE_UNKNOWN;
         good = run_scenario_of(search, finding, (struct seeds){1, n_runs}) &&
                weigh_stall(search, finding, n_runs, &rate);
         if (good && !is_explained(search, finding) &&
@@ -405,6 +423,9 @@ static bool search_for(struct search *search, struct finding *finding)
             good = run_wider_search(search, finding, n_runs) &&
                    weigh_stall(search, finding, n_runs, &rate);
         }
+    }
+    if (good && lacks_own_rate(search, finding)) {
+        good = own_rate_compare(search->reference, search->tracer, finding);
     }
     finding->other.is_searched = good;
     return good;
@@ -429,19 +450,25 @@ static struct finding *next_open(const struct search *search)
  * verdict, unless another shard shows that one to be old. */
 static bool search_open_findings(struct search *search)
 {
+    /* The runs since an earlier pause may have raised a doubt. */
+    for (size_t i = 0; i < search->findings->count; i++) {
+        struct finding *finding = &search->findings->items[i];
+        finding->other.is_searched &= !lacks_own_rate(search, finding);
+    }
     for (struct finding *finding; (finding = next_open(search)) != NULL;) {
         if (!search_for(search, finding)) {
             return false;
         }
-        if (!is_explained(search, finding) &&
+        if ((!is_explained(search, finding) || has_risen(search, finding)) &&
             finding->result != TEST_UNDECIDED && !search->reference->is_shard) {
             break;
         }
     }
     for (size_t i = 0; i < search->findings->count; i++) {
         struct finding *finding = &search->findings->items[i];
-        finding->other.is_searched |=
-            needs_search(finding) && is_explained(search, finding);
+        finding->other.is_searched |= needs_search(finding) &&
+                                      is_explained(search, finding) &&
+                                      !lacks_own_rate(search, finding);
     }
     return true;
 }

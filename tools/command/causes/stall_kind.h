@@ -1,19 +1,16 @@
 /* The identity of a stall names the exchange that repeats, or an earlier
  * breach. Both vary among the runs of one defect, so the other build can have a
  * rare stall without ever showing its identity. If that build stalls in the
- * same kind of way, an experiment decides: the finding's scenario, in which the
- * other build has never shown the identity, gets the same seeds on this build.
- * The stall is new only if it is frequent there. */
+ * same kind of way, own_rate_measure() decides: the finding's scenario, in
+ * which the other build has never shown the identity, gets the same seeds on
+ * this build. The stall is new only if it is frequent there. */
 #ifndef TOOLS_CAUSES_STALL_KIND_H
 #define TOOLS_CAUSES_STALL_KIND_H
 
 #include <stdbool.h>
-#include <stdint.h>
 
 #include "tools/command/causes/findings.h"
 #include "tools/command/causes/other_build.h"
-#include "tools/command/causes/reference.h"
-#include "tools/command/causes/tracer.h"
 #include "tools/command/failure/failed_run.h"
 
 /* Notes a failure of the other build, if that is a stall. */
@@ -24,14 +21,5 @@ void stall_kind_note(struct other_build *other,
  * shown. A stuck thread is evidence of its own, so it is false for that. */
 bool stall_kind_is_old(const struct other_build *other,
                        const struct finding *finding);
-
-enum stall_rate { STALL_RATE_UNKNOWN, STALL_RATE_RARE, STALL_RATE_FREQUENT };
-
-/* Makes the experiment with the seeds from 1 to `n_runs`. The rate is unknown
- * if that was cut short. */
-enum stall_rate stall_kind_measure(const struct reference *reference,
-                                   const struct tracer *tracer,
-                                   const struct finding *finding,
-                                   uint64_t n_runs);
 
 #endif
