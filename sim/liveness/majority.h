@@ -78,4 +78,11 @@ bool sim_majority_lacks_leader(const struct sim_cluster *cluster,
  * sole voter that hides its role, because that sends no messages. */
 bool sim_has_no_leader(const struct sim_cluster *cluster);
 
+/* Returns `count` times the scenario's longest election timeout. */
+static inline uint64_t sim_timeouts_us(const struct sim_cluster *cluster,
+                                       uint32_t count)
+{
+    return count * cluster->scenario->raft.election_timeout_max_us;
+}
+
 #endif

@@ -25,11 +25,6 @@
  * and its successor begins again. So many entries fit between two campaigns. */
 #define MAX_LAG_ENTRIES 4u
 
-static uint64_t timeouts_us(const struct sim_cluster *cluster, uint32_t count)
-{
-    return count * cluster->scenario->raft.election_timeout_max_us;
-}
-
 static bool can_check(const struct sim_progress *progress)
 {
     const struct sim_cluster *cluster = progress->cluster;
@@ -72,7 +67,7 @@ static void ask_leader(struct sim_partial *partial,
     }
     if (cluster->leader == SIM_NONE ||
         (!is_new &&
-         cluster->now_us - partial->asked_us < timeouts_us(cluster, 1))) {
+         cluster->now_us - partial->asked_us < sim_timeouts_us(cluster, 1))) {
         return;
     }
 
@@ -90,7 +85,7 @@ static bool is_held(const struct sim_partial *partial,
     return partial->leader != SIM_NONE &&
            !sim_majority_is_reached_by(cluster, partial->leader) &&
            cluster->now_us - partial->leader_since_us >=
-               timeouts_us(cluster, HELD_TIMEOUTS);
+               sim_timeouts_us(cluster, HELD_TIMEOUTS);
 }
 
 /* Returns whether the leader has appended none of its commands, although no
@@ -153,7 +148,7 @@ static enum sim_partial_state go_on(struct sim_partial *partial,
         return SIM_PARTIAL_HELD;
     }
     if (cluster->now_us - partial->since_us <
-        timeouts_us(cluster, WAIT_TIMEOUTS)) {
+        sim_timeouts_us(cluster, WAIT_TIMEOUTS)) {
         return SIM_PARTIAL_WAITS;
     }
     /* The leaders may have spent the time on a follower that was far behind. */

@@ -14,11 +14,6 @@
  * asks for its own. The rest allows for connections that have to be opened. */
 #define VACANT_TIMEOUTS 5u
 
-static uint64_t timeouts_us(const struct sim_cluster *cluster, uint32_t count)
-{
-    return count * cluster->scenario->raft.election_timeout_max_us;
-}
-
 /* --- entries reach all members -------------------------------------------- */
 
 struct sim_settling sim_settling_begin(const struct sim_cluster *cluster)
@@ -81,7 +76,7 @@ bool sim_settling_look(struct sim_settling *settling,
     return laggard != SIM_NONE &&
            (cluster->leader != SIM_NONE ||
             cluster->now_us - settling->still_since_us <
-                timeouts_us(cluster, LEADERLESS_TIMEOUTS));
+                sim_timeouts_us(cluster, LEADERLESS_TIMEOUTS));
 }
 
 bool sim_settling_is_stuck(const struct sim_settling *settling,
@@ -91,7 +86,7 @@ bool sim_settling_is_stuck(const struct sim_settling *settling,
     return settling->laggard != SIM_NONE && cluster->leader != SIM_NONE &&
            cluster->leader != settling->laggard &&
            2 * still_us >= cluster->now_us - settling->began_us &&
-           still_us > timeouts_us(cluster, PROMPT_TIMEOUTS);
+           still_us > sim_timeouts_us(cluster, PROMPT_TIMEOUTS);
 }
 
 bool sim_settling_needed_probe(const struct sim_settling *settling,
@@ -99,7 +94,8 @@ bool sim_settling_needed_probe(const struct sim_settling *settling,
                                uint64_t probe_us)
 {
     return cluster->counts.elections == settling->elections &&
-           cluster->now_us - probe_us <= timeouts_us(cluster, PROMPT_TIMEOUTS);
+           cluster->now_us - probe_us <=
+               sim_timeouts_us(cluster, PROMPT_TIMEOUTS);
 }
 
 /* --- a term begins in time ------------------------------------------------ */
@@ -117,7 +113,7 @@ void sim_vacancy_look(struct sim_vacancy *vacancy,
     }
     if (vacancy->late_until_us > 0 ||
         cluster->now_us - vacancy->since_us <
-            timeouts_us(cluster, VACANT_TIMEOUTS)) {
+            sim_timeouts_us(cluster, VACANT_TIMEOUTS)) {
         return;
     }
     if (sim_majority_lacks_leader(cluster, tolerance->injector) &&
