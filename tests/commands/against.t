@@ -82,12 +82,16 @@
   $ echo '{"nodes": 2, "duration": "500ms", "clients": 1, "expect": {"progress_within": "3s"}}' >s.json
   $ pair() {
   >   raftsim sweep s.json --seeds 1..$3 -j1 --node $1/my.so --against $2/my.so 2>&1 | unwrap |
-  >     pick -o 'It counts as new: the other|An old stall can hide|PASSED|FAILED'
+  >     pick -o 'It counts as new: (the other|with)|An old stall can hide|PASSED|FAILED'
   > }
   $ pair silent rejects 300
   An old stall can hide
   PASSED
   $ pair often rejects 20
+  It counts as new: with
+  FAILED
+  [1]
+  $ build seldom "$(sulks 30 '')"; pair seldom rejects 100
   It counts as new: the other
   FAILED
   [1]
@@ -100,11 +104,11 @@ The other build's rare stall has the same identity here, and the sweep is too sh
 
   $ build jitters "$jitter; $(sulks 5 '')"
   $ raftsim sweep s.json --seeds 1..20 -j1 --node often/my.so --against silent/my.so --json r.json 2>&1 | brief
-  It counts as new: with 80 seeds of this scenario, only this build fails so in 11 runs, and only the other in 0
+  It counts as new: with 60 seeds of this scenario, only this build fails so in 11 runs, and only the other in 0
   FAILED: 3 of 20 runs
   [1]
   $ raftsim merge r.json | brief
-  It counts as new: with 80 seeds of this scenario, only this build fails so in 11 runs, and only the other in 0
+  It counts as new: with 60 seeds of this scenario, only this build fails so in 11 runs, and only the other in 0
   FAILED: 3 of 20 runs
   [1]
   $ pair jitters often 10

@@ -128,7 +128,11 @@ void known_add_standing(struct sim_text *text, const struct finding *finding)
                      text->size > 0 ? " " : "");
         break;
     case STANDING_NEW:
-        add_why_new(&reason, finding);
+        if (decision_has_leapt(&finding->other.own)) {
+            add_rise(&reason, finding);
+        } else {
+            add_why_new(&reason, finding);
+        }
         break;
     case STANDING_NEW_RULE:
         sim_text_put(&reason,

@@ -395,16 +395,15 @@ static bool has_risen(const struct search *search,
            decision_has_risen(search->findings, search->topics, finding);
 }
 
-/* Returns whether the finding would be accepted, although its identity may
- * stand for a new defect too. */
+/* Returns whether the finding's identity may stand for an old defect and a new
+ * one, and no rate has told yet. */
 static bool lacks_own_rate(const struct search *search,
                            const struct finding *finding)
 {
     return finding->other.own.seeds == 0 && finding->other.runs_only_here > 0 &&
            search->topics->items[finding->example.topic].has_rate &&
            identity_is_ambiguous(&finding->identity) &&
-           !failure_is_hang(&finding->id) && !finding->other.is_rare_stall &&
-           is_explained(search, finding) && !has_risen(search, finding) &&
+           !failure_is_hang(&finding->id) && !has_risen(search, finding) &&
            decision_may_have_risen(search->findings, search->topics, finding);
 }
 
@@ -413,8 +412,10 @@ static bool search_for(struct search *search, struct finding *finding)
     uint64_t n_runs = program_is_type(search->tracer->type)
                           ? FURTHER_RUNS_OF_PROGRAM
                           : FURTHER_RUNS;
-    bool good = true;
-    if (!is_explained(search, finding) && !has_risen(search, finding)) {
+    /* This takes few runs, and can make the search needless. */
+    bool good = !lacks_own_rate(search, finding) ||
+                own_rate_compare(search->reference, search->tracer, finding);
+    if (good && !is_explained(search, finding) && !has_risen(search, finding)) {
         enum own_rate rate = OWN_RATE_UNKNOWN;
         good = run_scenario_of(search, finding, (struct seeds){1, n_runs}) &&
                weigh_stall(search, finding, n_runs, &rate);
@@ -423,9 +424,6 @@ static bool search_for(struct search *search, struct finding *finding)
             good = run_wider_search(search, finding, n_runs) &&
                    weigh_stall(search, finding, n_runs, &rate);
         }
-    }
-    if (good && lacks_own_rate(search, finding)) {
-        good = own_rate_compare(search->reference, search->tracer, finding);
     }
     finding->other.is_searched = good;
     return good;

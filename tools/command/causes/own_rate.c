@@ -11,6 +11,10 @@
 #define SEEDS_PER_ROUND 20u
 #define MAX_COMPARED_ROUNDS 10u
 
+/* The runs that have raised a suspicion must not also confirm it, so a
+ * comparison begins after the seeds that a search usually has. */
+#define SEARCHED_SEEDS 1000000000u
+
 /* Each set has one bit for each seed of a round. */
 struct round {
     uint32_t hit;   /* The run has the finding's failure. */
@@ -135,8 +139,15 @@ bool own_rate_compare(const struct reference *reference,
     there.item.request.node = reference->examiner.against;
 
     struct paired_runs pairs = {0};
-    while (needs_another_round(&pairs)) {
-        if (!run_round(&here, pairs.seeds) || !run_round(&there, pairs.seeds)) {
+    for (uint64_t n_done = SEARCHED_SEEDS; needs_another_round(&pairs);
+         n_done += SEEDS_PER_ROUND) {
+        if (!run_round(&here, n_done)) {
+            return false;
+        }
+        if (here.round.hit == 0 && n_done == SEARCHED_SEEDS) {
+            continue; /* One round can miss a failure that is not rare. */
+        }
+        if (!run_round(&there, n_done)) {
             return false;
         }
         pairs.seeds += SEEDS_PER_ROUND;
