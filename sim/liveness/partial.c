@@ -12,9 +12,11 @@
 #include "sim/configuration.h"
 #include "sim/liveness/majority.h"
 #include "sim/liveness/progress.h"
+#include "sim/model/log_tree.h"
 #include "sim/node.h"
 #include "sim/stall/stall.h"
 #include "sim/world/cluster.h"
+#include "sim/world/network.h"
 
 /* These count the longest election timeouts. In the worst partition of five
  * nodes, a correct Raft commits after about one campaign in five. */
@@ -42,12 +44,15 @@ static bool are_logs_apart(const struct sim_cluster *cluster)
 {
     uint64_t longest = 0;
     uint64_t shared = UINT64_MAX;
+    sim_tip first = SIM_NO_TIP;
     for (uint32_t node = 1; node <= cluster->n; node++) {
-        const struct sim_view *view = &cluster->machines[node].view;
+        const struct sim_machine *machine = &cluster->machines[node];
         if (sim_cluster_runs(cluster, node) &&
             sim_majority_is_reached_by(cluster, node)) {
-            longest = sim_max(longest, view->last.index);
-            shared = sim_min(shared, view->commit_index);
+            first = first == SIM_NO_TIP ? machine->tip : first;
+            longest = sim_max(longest, machine->view.last.index);
+            shared = sim_min(shared, sim_log_tree_common(cluster->tree, first,
+                                                         machine->tip));
         }
     }
     return longest - sim_min(shared, longest) > MAX_LAG_ENTRIES;
@@ -78,12 +83,29 @@ static void ask_leader(struct sim_partial *partial,
     partial->asked_us = cluster->now_us;
 }
 
-/* Returns whether one leader has gone on for long without a majority. */
+/* Returns whether a node that reaches a majority hears the leader, and is in
+ * its term. */
+static bool keeps_a_follower(const struct sim_cluster *cluster, uint32_t leader)
+{
+    uint64_t term = cluster->machines[leader].view.hard_state.term;
+    for (uint32_t node = 1; node <= cluster->n; node++) {
+        if (node != leader && sim_cluster_runs(cluster, node) &&
+            cluster->machines[node].view.hard_state.term == term &&
+            !sim_network_is_blocked(cluster->network, leader, node) &&
+            sim_majority_is_reached_by(cluster, node)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns whether one leader has for long held a part of the majority. */
 static bool is_held(const struct sim_partial *partial,
                     const struct sim_cluster *cluster)
 {
     return partial->leader != SIM_NONE &&
            !sim_majority_is_reached_by(cluster, partial->leader) &&
+           keeps_a_follower(cluster, partial->leader) &&
            cluster->now_us - partial->leader_since_us >=
                sim_timeouts_us(cluster, HELD_TIMEOUTS);
 }
@@ -151,9 +173,11 @@ static enum sim_partial_state go_on(struct sim_partial *partial,
         sim_timeouts_us(cluster, WAIT_TIMEOUTS)) {
         return SIM_PARTIAL_WAITS;
     }
-    /* The leaders may have spent the time on a follower that was far behind. */
+    /* The leaders may have spent the time on a follower that was far behind, or
+     * that the commands of this wait have left behind. */
     bool may_repair_logs =
-        partial->were_logs_apart && partial->had_connected_leader;
+        (partial->were_logs_apart || are_logs_apart(cluster)) &&
+        partial->had_connected_leader;
     if (cluster->checker != NULL && !may_repair_logs) {
         fail(partial, progress);
     }

@@ -69,6 +69,46 @@ A failure of such a run repeats, and `--strict` does not accept the stall.
   $ bridge --set raft.check_quorum=false --strict >/dev/null
   [1]
 
+## Neither uncommitted entries nor a leader that nobody hears excuse a stall (all)
+
+One Raft needs all nodes for a commit, and the other needs all of them for an election.
+
+  $ raftsim init >/dev/null
+  $ unanimous() {
+  >   sed "s/is_majority(raft, $1)/$1 == raft->config.n_servers/" my_raft.c >edited.c
+  >   cc -shared -fPIC -I"$(raftsim --includedir)" edited.c my_node.c -o my.so
+  > }
+  $ mesh() {
+  >   scenario '"nodes": 5, "workload": {"clients": 1, "sessions": false}, "expect": {"despite_faults": true},
+  >     "faults": [{"at": "0s", "expire_timer": 1}, {"at": "200ms", "mesh": '"$1"'}]' >mesh.json; shift
+  >   raftsim run mesh.json --node ./my.so --set duration=2s "$@" | unwrap | pick -o 'but nothing was committed|AS EXPECTED|UNDECIDED'
+  > }
+  $ tails='[[1, 2], [1, 3], [2, 3], [3, 4], [2, 5]]' apart='[[2, 3], [2, 4], [3, 4], [4, 5]]'
+  $ unanimous nothing; mesh "$tails"; mesh "$apart"
+  AS EXPECTED
+  AS EXPECTED
+  $ unanimous copies; mesh "$tails"
+  but nothing was committed
+  [1]
+  $ unanimous votes; mesh "$apart"
+  but nothing was committed
+  [1]
+
+The wait for that commit keeps the limit on time.
+
+  $ mesh "$apart" --max-virtual-time 3s
+  UNDECIDED
+  [1]
+
+A correct Raft that repairs one entry at a time may fall behind during that wait.
+
+  $ sed 's/define MAX_ENTRIES 64/define MAX_ENTRIES 1/
+  >   s/max(server->match_index, reply->log_index) + 1/max(server->match_index + 1, reply->ok ? 0 : server->next_index - 1)/' my_raft.c >edited.c
+  $ cc -shared -fPIC -I"$(raftsim --includedir)" edited.c my_node.c -o my.so
+  $ mesh "$tails"; raftsim sweep mesh.json --node ./my.so --seeds 1..200 -q 2>&1 | pick -o '^(PASSED|FAILED)'
+  AS EXPECTED
+  PASSED
+
 ## No commit is required while a follower of the majority is far behind (all)
 
 Nodes 4 and 5 depose each leader before node 3 has caught up.
