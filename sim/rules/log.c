@@ -171,6 +171,19 @@ static bool skips_consistency_check(const struct rule_step *s)
     return true;
 }
 
+/* Returns whether each reply of success names an index below this one. */
+static bool acknowledges_less(const struct rule_step *s, uint64_t index)
+{
+    SIM_REC_FOR_EACH_SENT (i, s->rec, s->record) {
+        const struct sim_message *reply = &s->rec->messages[i].message;
+        if (reply->kind == SIM_MESSAGE_APPEND_RESPONSE && reply->granted &&
+            (reply->match_index == 0 || reply->match_index >= index)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 static bool keeps_conflict(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
@@ -181,6 +194,11 @@ static bool keeps_conflict(const struct rule_step *s)
         return false;
     }
     uint64_t index = sim_log_tree_common(rec->tree, s->r->tip, expected) + 1;
+    /* It may answer an outdated request with what it has committed. */
+    if (!changes_log(s) && s->request.prev.index < s->before->commit_index &&
+        acknowledges_less(s, index)) {
+        return false;
+    }
     sim_show_entry_at(s->evidence, "its log has", rec->tree, s->r->tip, index);
     sim_show_entry_at(s->evidence, "the leader has", rec->tree, expected,
                       index);

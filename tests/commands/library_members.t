@@ -186,3 +186,23 @@ The adapter saves this entry behind the back of the library, so the run fails af
   $ play test/churn | pick -o 'needs SIM_SHOWS_ROLE'
   needs SIM_SHOWS_ROLE
   [3]
+
+## A follower may answer an outdated request with its commit index, but not with more (all)
+
+  $ answers() {
+  >   build "s/^        reply.ok = merge(raft, request);/if (request->log_index < raft->commit_index) {\
+  >     reply.ok = true; reply.log_index = $1; send_to(raft, from, reply); return; } &/"
+  > }
+  $ answers 'raft->commit_index'; sweep test/churn 40
+  PASSED
+  $ answers 'request->log_index + request->n_entries'; headline
+  UNSAFE: Node N acknowledged entry N before storing it
+  [1]
+
+## A long sentence about a rule keeps its end (all)
+
+  $ build 's/^        replace_log(raft, &sent);/& raft->vote = 0;/'
+  $ play test/churn --seed 2 | pick -o '1..13 \.\.\. entry|and forgets that it voted'
+  1..13 ... entry
+  and forgets that it voted
+  [1]
