@@ -69,6 +69,8 @@ struct sim_data_changes {
 struct sim_unshown_votes {
     struct sim_hard_state items[2];
     size_t count;
+    /* A vote of this step may rest on a change of the log that is not shown. */
+    bool has_unshown_log;
 };
 
 /* Gives access to all logs of a run. None is freed while programs run. */

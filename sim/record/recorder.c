@@ -251,6 +251,12 @@ void sim_recorder_exempt(struct sim_recorder *rec, uint32_t node,
     rec->machines[node].exempt = exempt;
 }
 
+void sim_recorder_unshown_log(struct sim_recorder *rec, uint32_t node,
+                              bool is_unshown)
+{
+    rec->machines[node].has_unshown_log = is_unshown;
+}
+
 void sim_recorder_crash(struct sim_recorder *rec, uint32_t node, bool by_write)
 {
     rec->machines[node].exempt = (struct sim_node_exemptions){0};
@@ -449,6 +455,7 @@ SIM_FLAT void sim_recorder_step(struct sim_recorder *rec,
         note_output(rec, record, &seen->outputs->items[i]);
     }
     record->is_unreported = machine->hard_state_write > 0;
+    record->has_unshown_log = machine->has_unshown_log;
 }
 
 /* --- messages ------------------------------------------------------------- */

@@ -65,6 +65,8 @@ struct rec_record {
     bool in_session : 1; /* The PROPOSAL belongs to a session. */
     /* The node has not heard yet that its term and vote are durable. */
     bool is_unreported : 1;
+    bool has_unshown_log : 1; /* A half-made change of its log is not in `tip`.
+                               */
     struct sim_node_exemptions exempt; /* The checks relaxed for the node. */
 
     uint32_t before;  /* The node's prior START, CRASH or STEP, or REC_NONE. */
@@ -115,6 +117,7 @@ struct rec_machine {
     const struct sim_node_options *options; /* NULL if unknown. */
     /* Id of the latest write of term and vote; 0 once reported as durable. */
     uint64_t hard_state_write;
+    bool has_unshown_log; /* For the record of the step that is under way. */
     struct sim_node_exemptions exempt;
 };
 
@@ -231,6 +234,10 @@ void sim_recorder_durable(struct sim_recorder *rec, uint32_t node,
 /* Gives the node's steps these exemptions, until it crashes. */
 void sim_recorder_exempt(struct sim_recorder *rec, uint32_t node,
                          struct sim_node_exemptions exempt);
+
+/* Call it before a program's step is recorded. */
+void sim_recorder_unshown_log(struct sim_recorder *rec, uint32_t node,
+                              bool is_unshown);
 
 /* Records that `node` is about to crash. `by_write` blames a failed write. */
 void sim_recorder_crash(struct sim_recorder *rec, uint32_t node, bool by_write);

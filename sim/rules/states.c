@@ -208,7 +208,7 @@ bool rules__elects_older_log(const struct rule_step *s)
     struct sim_hard_state had = s->before->hard_state;
     struct sim_hard_state has = s->after->hard_state;
     if (rec->has_readable_messages || has.vote == SIM_NONE ||
-        has.vote == s->r->node ||
+        has.vote == s->r->node || s->r->has_unshown_log ||
         (had.term == has.term && had.vote == has.vote)) {
         return false;
     }

@@ -288,7 +288,7 @@ static bool votes_for_older_log(const struct rule_step *s)
     struct sim_hard_state has = s->after->hard_state;
     return rules__receives(s, SIM_MESSAGE_VOTE_REQUEST) &&
            (had.term != has.term || had.vote != has.vote) &&
-           has.vote == s->input->from &&
+           has.vote == s->input->from && !s->r->has_unshown_log &&
            (has.vote != had.vote || !s->machine->traits.exempt.carried_vote ||
             proves_vote(s->rec, s->record, has)) &&
            sim_position_compare(s->input->message.place, s->before->last) < 0 &&

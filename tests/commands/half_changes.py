@@ -30,6 +30,8 @@ CASES = {
     "role": [HALF | {"term": 2}, DEPOSED],
     "leads-on": [HALF | {"term": 2}, HALF | {"send": [HEARTBEAT]}, DEPOSED],
     "hides-role": [],
+    "votes": [],
+    "cuts-and-votes": [],
 }
 
 # The answers of each node, by their tick.
@@ -43,6 +45,9 @@ SCRIPTS = {
     3: {2: {"term": 1, "vote": 1}, 4: {"append": [OLD]}, 8: {"term": 2, "vote": 2},
         10: {"append": [NEW, NEW]}},
 }
+if CASE.endswith("votes"):  # Node 1 votes for node 2, which lacks its entry 2.
+    CUT = {"truncate": 2} if CASE == "cuts-and-votes" else {}
+    SCRIPTS[1] |= {7: DEPOSED | HALF | CUT, 8: HALF | {"vote": 2}, 9: {}}
 TICK_US = 10000
 
 

@@ -94,6 +94,16 @@ Half of a change counts as soon as the node acts on it.
   FAILED: election_safety
   [1]
 
+A vote is not judged by a log from which the node has already deleted entries.
+
+  $ for case in cuts-and-votes votes; do
+  >   raftsim run script.json --rules --node "python3 -S ../tests/commands/half_changes.py $case" --set only_rule=vote_for_newer_log 2>&1 |
+  >     pick -o '^(AS EXPECTED|FAILED: the rule [a-z_]*)'
+  > done
+  AS EXPECTED
+  FAILED: the rule vote_for_newer_log
+  [1]
+
 A leader that hides its role has appended its command, although it waits for the disk.
 
   $ sed -i 's|"clients": 0|"clients": 2, "rate": "100/s"|' script.json; half hides-role

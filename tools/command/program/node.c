@@ -282,7 +282,10 @@ last_step_data_changes(const struct sim_node *base)
 /* Returns votes that may have been sent, but that the checker did not see. */
 static struct sim_unshown_votes half_made_votes(const struct sim_node *base)
 {
-    return ((const struct program_node *)base)->view.unshown;
+    const struct program_node *node = (const struct program_node *)base;
+    struct sim_unshown_votes votes = node->view.unshown;
+    votes.has_unshown_log = node->log.change.is_deferred;
+    return votes;
 }
 
 static struct sim_claim last_leader_claim(const struct sim_node *base)
