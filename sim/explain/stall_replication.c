@@ -353,9 +353,14 @@ static void say_delivery(struct sim_text *text,
     }
 }
 
+static bool has_requests(const struct sim_link_activity *link)
+{
+    return link->heartbeats + link->with_entries + link->with_snapshot > 0;
+}
+
 static struct sim_phrase describe_requests(const struct sim_link_activity *link)
 {
-    if (link->heartbeats + link->with_entries + link->with_snapshot == 0) {
+    if (!has_requests(link)) {
         return why__amount(link->made, "message", "messages");
     }
 
@@ -435,6 +440,10 @@ static void say_dialogue(struct sim_text *text, const struct why_stall *stall,
     struct sim_phrase followers = sim_rec_nodes(&dialogue->followers);
     why__say(text, "as leader, %s sent %s to %s", leader.text,
              describe_requests(out).text, followers.text);
+    if (out->made > 0 && !has_requests(out) &&
+        !stall->rec->has_opaque_messages) {
+        why__say(text, "it sent no heartbeat, entry or snapshot there");
+    }
     say_way(text, stall, sim_set_next(&dialogue->followers, SIM_NONE));
     say_delivery(text, out, leader.text, followers.text);
     if (out->made > 0 && out->made == out->held + out->lost) {
@@ -455,7 +464,7 @@ static void say_dialogue(struct sim_text *text, const struct why_stall *stall,
                                   back->acknowledged)
                            .text
                      : "");
-    } else if (back->unfinished == 0 && back->made > 0 && out->made > 0 &&
+    } else if (back->unfinished == 0 && back->made > 0 && has_requests(out) &&
                !stall->rec->has_opaque_messages) {
         why__say(text, "%s answered none of them", followers.text);
     } else if (back->unfinished == 0) {

@@ -63,7 +63,12 @@ static void count_step(struct sim_activity *activity,
     bool leads = r->view.role == SIM_LEADER;
 
     count_input(node, r, led || traits->hides_role || traits->serves_writes);
-    node->campaigns += sim_campaign_begins(rec, record);
+    /* A program's half-made changes can show one campaign twice. */
+    if (sim_campaign_begins(rec, record) &&
+        (hard.term != node->campaign_term || !traits->exempt.interleaving)) {
+        node->campaigns++;
+        node->campaign_term = hard.term;
+    }
     node->pre_campaigns +=
         sim_rec_first_sent(rec, record, SIM_MESSAGE_PRE_VOTE_REQUEST) != NULL;
     node->wins += leads && !(led && is_same_term);

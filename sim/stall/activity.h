@@ -17,6 +17,7 @@ struct sim_node_activity {
     uint64_t crashes;  /* Clean stops and exits count too. */
     uint64_t timeouts; /* Steps in which its timer expired. */
     uint64_t campaigns, wins; /* Terms in which it became candidate; leader. */
+    uint64_t campaign_term;   /* The last of the terms in `campaigns`. */
     uint64_t pre_campaigns;   /* Steps in which it asked for pre-votes. */
     uint64_t resignations;    /* It stopped leading without a newer term. */
     uint64_t appended;        /* Entries that it appended as leader. */

@@ -133,3 +133,13 @@ A node that hides its log or its role is not said to lack entries or campaigns.
   $ missed '"faults": [{"at": "500ms", "clock": {"nodes": 2, "jump": "2s"}}]' 'had a fault|the last one struck at [0-9.]+ s: clock'
   the last one struck at N s: clock
   [1]
+
+## A leader's replies are not counted as requests without an answer
+
+The leader sends node 3 nothing but its refusals of votes, and does not adopt that node's terms.
+
+  $ example 's/^    if (message->term > raft->term) {/if (message->term > raft->term \&\& from != 3) {/
+  >   /^static void send_entries/,/^{/s/^{/{ if (follower == 3) return;/'
+  $ scenario '"faults": [{"at": "0s", "expire_timer": 1}], "workload": {"sessions": false}, "expect": {"progress_within": "2s"}' >s.json
+  $ raftsim explain s.json --node ./my.so | counted 'answered none|It sent no heartbeat, entry or snapshot there'
+  It sent no heartbeat, entry or snapshot there
