@@ -183,3 +183,16 @@ With --trace, a run keeps none, and is repeated for them.
   $ grep -c '"guilty"' f/*.json
   0
   [1]
+
+## A fix of a step after the run's end is confirmed, although the hash is the same (all)
+
+A follower forgets its vote when it stores a fourth entry. Only the requests after the run make so many.
+
+  $ raftsim init >/dev/null
+  $ compile() { cc -g -shared -fPIC -I"$(raftsim --includedir)" "$1" my_node.c -o my.so; }
+  $ sed '/^void raft_receive(/,/^}/s/^}/if (raft->last_index > 3) { raft->voted_for = 0; save_vote(raft); } }/' my_raft.c >bad.c
+  $ scenario '"workload": {"clients": 0}' >s.json
+  $ compile bad.c; raftsim run s.json --rules --node ./my.so --failures f >/dev/null
+  [1]
+  $ compile my_raft.c; raftsim replay f --search 2 | pick -o '^(FIXED|UNDECIDED)'
+  FIXED

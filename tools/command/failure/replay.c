@@ -112,7 +112,7 @@ static const char *lack_of_evidence(const struct artifact *artifact,
     /* Only an edit of the file can mend what its own scenario expects. */
     bool is_of_scenario = artifact->failure.type == FAILURE_EXPECTATION &&
                           artifact->failure.rule[0] == '\0';
-    if (replay->same_hash && !is_of_scenario) {
+    if (replay->same_hash && !replay->is_after_hash && !is_of_scenario) {
         return "UNDECIDED: the run is the same, so only its check has changed";
     }
     /* A step that now keeps its rule may leave the property nothing to see. */
@@ -173,6 +173,7 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
     replay->is_check_off = is_check_off(
         &artifact->failure, simulation->node_type, &outcome->result);
     replay->same_hash = outcome->result.hash == artifact->hash;
+    replay->is_after_hash = artifact->root_cause.step > artifact->steps;
     replay->raftsim_changed =
         machine_has_changed(simulation->node_type, artifact->node,
                             artifact->machine_version, artifact->scenario) &&

@@ -32,6 +32,8 @@ struct replay {
     bool is_only_suspect;    /* The rule's own check has held all the same. */
     struct rate rate;        /* The saved rate; zero if it no longer applies. */
     bool same_hash;          /* The replay is identical to the saved run. */
+    bool
+        is_after_hash; /* The guilty step is in the audit, which has no hash. */
     /* The simulated OS has another version, and the run passed or differs. */
     bool raftsim_changed;
     bool is_check_off; /* The check that failed is off for this node. */

@@ -37,6 +37,10 @@ static void print_divergence(const struct replay *replay, FILE *out)
                 divergence->step);
         print_step("recorded", true, &divergence->recorded, out);
         print_step("now     ", divergence->has_here, &divergence->here, out);
+    } else if (replay->same_hash && replay->is_after_hash) {
+        fputs("  The run is identical to the recorded one up to the requests "
+              "after its end.\n",
+              out);
     } else if (replay->same_hash) {
         fputs("  The run is identical to the recorded one, byte for byte.\n",
               out);
