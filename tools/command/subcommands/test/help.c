@@ -74,8 +74,8 @@ static const struct help_line description[] = {
      "one, from no more runs than the test made. With --no-shrink, all rates "
      "together take at most a twentieth of those runs. "
      "Unless --time runs out, a stall gets at least 60 seeds, or 12 with a "
-     "program, or as many as it needs to fail eight times. "
-     "A node with an undeclared timeout of its own gets none."},
+     "program, or as many as it needs to fail 5 times. With --no-shrink, "
+     "those of a program also end after 10 seconds."},
     {NULL, NULL},
 };
 
