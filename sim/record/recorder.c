@@ -485,7 +485,7 @@ uint32_t sim_recorder_send(struct sim_recorder *rec, uint32_t node, uint32_t to,
 
 void sim_recorder_contents(struct sim_recorder *rec, const char *text)
 {
-    assert(rec->n_contents + 1 == rec->n_messages);
+    assert(rec->n_contents < rec->n_messages);
     size_t offset = keep_text(rec, text, strlen(text));
     SIM_PUSH(rec->contents, rec->n_contents, rec->contents_capacity, offset);
 }

@@ -1,7 +1,5 @@
 #include "sim/run/symptoms.h"
 
-#include <assert.h>
-
 #include "sim/explain/explanation.h"
 #include "sim/explain/symptoms.h"
 #include "sim/run/internal.h"
@@ -104,7 +102,10 @@ void sim_simulation_keep_contents(struct sim_simulation *simulation)
 {
     struct sim_recorder *rec = simulation->cluster->recorder;
     if (rec != NULL) {
-        assert(rec->n_messages == 0);
+        /* Nodes may have sent messages as they started. */
+        while (rec->n_contents < rec->n_messages) {
+            sim_recorder_contents(rec, "");
+        }
         rec->keeps_contents = true;
     }
 }

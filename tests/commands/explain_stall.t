@@ -143,3 +143,12 @@ The leader sends node 3 nothing but its refusals of votes, and does not adopt th
   $ scenario '"faults": [{"at": "0s", "expire_timer": 1}], "workload": {"sessions": false}, "expect": {"progress_within": "2s"}' >s.json
   $ raftsim explain s.json --node ./my.so | counted 'answered none|It sent no heartbeat, entry or snapshot there'
   It sent no heartbeat, entry or snapshot there
+
+## Nodes may send messages as they start
+
+  $ example 's/is_majority(raft, votes)/votes > 9/'
+  $ sed -i 's/.timeout = timeout/&, .start = timeout/' my_node.c
+  $ cc -g -shared -fPIC -I"$(raftsim --includedir)" my_*.c -o my.so
+  $ scenario '"expect": {"progress_within": "1s"}' >s.json
+  $ raftsim explain s.json --node ./my.so | counted 'and never won'
+  and never won
