@@ -105,3 +105,15 @@ This one campaigns only after it has heard from all the others, as if it waited 
   [1]
   $ raftsim help --table test floor | pick -o '`silent-from-start`[^)]*.'
   `silent-from-start` (1 seed)
+
+## With --stop-after, a rule that is first broken after the required runs is attacked at once (all)
+
+This Raft commits old entries only in the large clusters of the swarms, and with a log as long as that of the attack.
+
+  $ raftsim init >/dev/null
+  $ sed -i 's/define MAX_ENTRIES 64/define MAX_ENTRIES 16/
+  >   s,if (raft->log.index..term == raft->term,& || raft->config.n_servers > 5 || (raft->last_index + 2) / 4 == 38,' my_raft.c
+  $ cc -shared -fPIC -I"$(raftsim --includedir)" my_raft.c my_node.c -o my.so
+  $ raftsim test --node ./my.so --runs 300 --stop-after 1 --no-shrink -q | pick '^(PASSED|FAILED)'
+  FAILED: 1 cause in 70 runs (--node ./my.so)
+  [1]

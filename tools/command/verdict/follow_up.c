@@ -133,6 +133,17 @@ bool test_has_attacks(const struct test *test)
     return false;
 }
 
+bool test_has_first_attacks(const struct test *test)
+{
+    for (size_t i = 0; i < test->n_broken_rules; i++) {
+        const struct test_broken_rule *broken = &test->broken_rules[i];
+        if (awaits_attacks(broken) && broken->n_attacked == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool has_origin(const struct test *test, const char *rule)
 {
     for (size_t i = 0; i < test->n_broken_rules; i++) {

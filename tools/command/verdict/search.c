@@ -107,6 +107,7 @@ static void run_further_seeds(struct test *test)
     struct test_schedule schedule =
         test_schedule_rounds(&test->plan, test->budget);
     struct test_stage stage = test_stage_new(test, false);
+    stage.attacks_at_once = test->stop_after > 0;
     if (schedule.runs_for_pairs > 0) {
         test_pairs_begin(&test->verdict.pairs,
                          test->plan.target.compose_support);

@@ -273,6 +273,11 @@ static void note_unchecked_set(struct test *test,
     }
 }
 
+static bool awaits_attacks(const struct test_stage *stage)
+{
+    return stage->attacks_at_once && test_has_first_attacks(stage->test);
+}
+
 static void take_batch(struct plan *self, const struct plan_batch *batch,
                        struct driver *driver)
 {
@@ -303,7 +308,8 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
     stage->n_seeds_done[batch->item] =
         batch->seeds.last -
         stage->items[batch->item].request.seeds.range.first + 1;
-    if (driver->end == DRIVER_DONE && test_awaits_comparison(stage->test)) {
+    if (driver->end == DRIVER_DONE &&
+        (test_awaits_comparison(stage->test) || awaits_attacks(stage))) {
         stage->is_paused = true;
         driver_stop(driver);
     }
@@ -435,6 +441,9 @@ static void run_until_pause(struct test_stage *stage)
 {
     struct test *test = stage->test;
     bool has_runs = stage->plan.n_items > 0;
+    if (awaits_attacks(stage)) {
+        test_follow_up(test);
+    }
     if (test_awaits_comparison(test)) {
         test_finish_reference(test);
     }

@@ -26,7 +26,8 @@ struct test_stage {
     size_t items_capacity, sources_capacity;
     /* Whether stopping and resuming keeps the runs' order: one seed an item. */
     bool can_pause;
-    bool is_paused; /* Whether it stopped briefly to show the first failure. */
+    bool attacks_at_once; /* It pauses for the first attacks on each rule. */
+    bool is_paused;       /* Whether it has stopped, and is going to resume. */
 };
 
 /* Returns a stage without runs. Its runs are not divided among machines. */

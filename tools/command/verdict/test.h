@@ -84,6 +84,9 @@ void test_retry_points(struct test *test);
 /* Returns whether a run that broke a rule is still to be attacked. */
 bool test_has_attacks(const struct test *test);
 
+/* Returns whether a broken rule awaits attacks, and has had none yet. */
+bool test_has_first_attacks(const struct test *test);
+
 /* Runs the pending attacks (follow_up.c). */
 void test_follow_up(struct test *test);
 
