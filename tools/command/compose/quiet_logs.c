@@ -28,6 +28,11 @@
 #define SIX_WRITES                                                             \
     WRITE(0, "set", "a"), WRITE(0, "set", "b"), WRITE(0, "set", "c"),          \
         WRITE(0, "set", "d"), WRITE(0, "set", "e"), WRITE(0, "set", "f")
+#define WRITES_24 SIX_WRITES, SIX_WRITES, SIX_WRITES, SIX_WRITES
+
+/* Most Rafts need several messages for these, whatever raftsim's settings say.
+ */
+#define BACKLOG WRITES_24, WRITES_24, WRITES_24
 
 /* Only the heir gets the leader's last entry, so no other node can win. */
 #define FAVOURS(leader, heir)                                                  \
@@ -75,6 +80,7 @@ enum {
     SAME_SNAPSHOT_AT_END,
     SAME_SNAPSHOT_BEFORE,
     LATER,
+    LATER_BACKLOG,
     LATER_SNAPSHOT
 };
 
@@ -85,9 +91,8 @@ enum {
 
 /* As in Figure 8 of the paper, the first leader's entries are committed after
  * the node has got others of a later term. */
-#define LATER_TERM(leader)                                                     \
-    FIRST_WRITES(leader), FAVOURS(leader, NODE), SIX_WRITES,                   \
-        NODE_SUCCEEDS(leader)
+#define LATER_TERM(leader, writes)                                             \
+    FIRST_WRITES(leader), FAVOURS(leader, NODE), writes, NODE_SUCCEEDS(leader)
 
 /* A leader commits its old entries together with a new one. So only a follower
  * that catches up slowly can make a snapshot that ends with an old entry. */
@@ -122,11 +127,17 @@ static const struct quiet_phase interludes[] = {
                               BEFORE(UNHEARD, LATER_WRITES, OTHERS_COMPACT),
                               .needs = SNAPSHOTS},
     [LATER] = {"the others commit entries of an older term",
-               BEFORE(LATER_TERM(1)), STEPS(LEADS_AGAIN(1), LATER_WRITES),
-               STATE, .point = QUIET_TRUNCATION},
+               BEFORE(LATER_TERM(1, SIX_WRITES)),
+               STEPS(LEADS_AGAIN(1), LATER_WRITES), STATE,
+               .point = QUIET_TRUNCATION},
+    [LATER_BACKLOG] = {"the others commit many entries of an older term",
+                       BEFORE(LATER_TERM(1, BACKLOG)),
+                       STEPS(LEADS_AGAIN(1), LATER_WRITES), STATE,
+                       .point = QUIET_TRUNCATION},
     [LATER_SNAPSHOT] = {"the others commit and compact entries of an older "
                         "term",
-                        BEFORE(STEP(10, NUMBER("crash", 1)), LATER_TERM(4)),
+                        BEFORE(STEP(10, NUMBER("crash", 1)),
+                               LATER_TERM(4, SIX_WRITES)),
                         STEPS(LEADS_AGAIN(4), LATER_WRITES, COMPACTS_HALF_WAY,
                               NODE_1_SUCCEEDS(4)),
                         STATE | SNAPSHOTS | COMPOSE_FIVE_NODES,
@@ -137,7 +148,7 @@ static const struct quiet_phase interludes[] = {
 
 static const uint32_t stories[][QUIET_DIMENSIONS] = {
     {SIX, LATER_SNAPSHOT, PLAIN, ACKNOWLEDGES},
-    {THREE, LATER, PLAIN, ACKNOWLEDGES},
+    {THREE, LATER_BACKLOG, PLAIN, ACKNOWLEDGES},
     {THREE, OLDER_SNAPSHOT, PLAIN, LEADS},
     {SIX, SAME_SNAPSHOT_BEFORE, PLAIN, LEADS},
     {THREE, LATER_SNAPSHOT, PLAIN, ACKNOWLEDGES},
