@@ -3,7 +3,6 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "sim/base/versions.h"
 #include "sim/check/checks.h"
@@ -38,24 +37,40 @@ static bool can_check(const struct sim_progress *progress)
            !sim_majority_tolerates_faults(&tolerance);
 }
 
-/* Returns whether a node that reaches a majority may lack many entries of
- * another such node. */
-static bool are_logs_apart(const struct sim_cluster *cluster)
+/* Returns whether the leader reaches a majority that lacks few of its entries.
+ */
+static bool has_close_majority(const struct sim_cluster *cluster,
+                               uint32_t leader)
 {
-    uint64_t longest = 0;
-    uint64_t shared = UINT64_MAX;
-    sim_tip first = SIM_NO_TIP;
+    const struct sim_machine *own = &cluster->machines[leader];
+    struct sim_set close = {0};
+    sim_set_add(&close, leader);
     for (uint32_t node = 1; node <= cluster->n; node++) {
-        const struct sim_machine *machine = &cluster->machines[node];
-        if (sim_cluster_runs(cluster, node) &&
-            sim_majority_is_reached_by(cluster, node)) {
-            first = first == SIM_NO_TIP ? machine->tip : first;
-            longest = sim_max(longest, machine->view.last.index);
-            shared = sim_min(shared, sim_log_tree_common(cluster->tree, first,
-                                                         machine->tip));
+        if (node == leader || !sim_cluster_runs(cluster, node) ||
+            !sim_network_is_usual(cluster->network, leader, node)) {
+            continue;
+        }
+        uint64_t shared = sim_log_tree_common(cluster->tree, own->tip,
+                                              cluster->machines[node].tip);
+        if (shared + MAX_LAG_ENTRIES >= own->view.last.index) {
+            sim_set_add(&close, node);
         }
     }
-    return longest - sim_min(shared, longest) > MAX_LAG_ENTRIES;
+    return sim_configuration_is_quorum(cluster->members, &close);
+}
+
+static void count_leader(struct sim_partial *partial,
+                         const struct sim_cluster *cluster)
+{
+    if (partial->leader == SIM_NONE ||
+        !sim_majority_is_reached_by(cluster, partial->leader)) {
+        return;
+    }
+    if (has_close_majority(cluster, partial->leader)) {
+        partial->n_close_leaders++;
+    } else {
+        partial->n_distant_leaders++;
+    }
 }
 
 /* A Raft without a no-op commits nothing unless its leader gets a command. */
@@ -69,6 +84,7 @@ static void ask_leader(struct sim_partial *partial,
         partial->leader = cluster->leader;
         partial->elections = cluster->counts.elections;
         partial->leader_since_us = cluster->now_us;
+        count_leader(partial, cluster);
     }
     if (cluster->leader == SIM_NONE ||
         (!is_new &&
@@ -162,9 +178,6 @@ static enum sim_partial_state go_on(struct sim_partial *partial,
     }
 
     ask_leader(partial, progress);
-    partial->had_connected_leader |=
-        partial->leader != SIM_NONE &&
-        sim_majority_is_reached_by(cluster, partial->leader);
     if (is_held(partial, cluster) &&
         may_stay_leader(cluster, partial->leader)) {
         return SIM_PARTIAL_HELD;
@@ -173,15 +186,13 @@ static enum sim_partial_state go_on(struct sim_partial *partial,
         sim_timeouts_us(cluster, WAIT_TIMEOUTS)) {
         return SIM_PARTIAL_WAITS;
     }
-    /* The leaders may have spent the time on a follower that was far behind, or
-     * that the commands of this wait have left behind. */
-    bool may_repair_logs =
-        (partial->were_logs_apart || are_logs_apart(cluster)) &&
-        partial->had_connected_leader;
-    if (cluster->checker != NULL && !may_repair_logs) {
+    if (partial->n_distant_leaders > partial->n_close_leaders) {
+        return SIM_PARTIAL_LAGS;
+    }
+    if (cluster->checker != NULL) {
         fail(partial, progress);
     }
-    return SIM_PARTIAL_OVER;
+    return SIM_PARTIAL_FAILED;
 }
 
 bool sim_partial_look(struct sim_partial *partial,
@@ -191,8 +202,6 @@ bool sim_partial_look(struct sim_partial *partial,
     if (partial->state == SIM_PARTIAL_NOT_BEGUN) {
         partial->since_us = cluster->now_us;
         partial->committed = cluster->committed;
-        partial->were_logs_apart =
-            can_check(progress) && are_logs_apart(cluster);
     }
     partial->until_us = cluster->now_us;
     partial->state = go_on(partial, progress);

@@ -24,7 +24,9 @@ enum sim_partial_state {
     SIM_PARTIAL_WAITS,
     SIM_PARTIAL_COMMITTED, /* A new entry was committed in the partition. */
     SIM_PARTIAL_HELD,      /* A leader without a majority kept its followers. */
-    SIM_PARTIAL_OVER,      /* It has failed, or nothing could be required. */
+    SIM_PARTIAL_LAGS,      /* The leaders may have spent the time on repairs. */
+    SIM_PARTIAL_FAILED,
+    SIM_PARTIAL_OVER, /* Nothing could be required. */
 };
 
 /* It begins as zero. */
@@ -36,8 +38,9 @@ struct sim_partial {
     uint64_t asked_us;           /* When that command was sent. */
     uint64_t leader_since_us;    /* When that leader got its first one. */
     uint32_t leader;             /* The node that got it, or SIM_NONE. */
-    bool were_logs_apart;        /* At its start, within the majority. */
-    bool had_connected_leader;   /* Whether a leader has reached a majority. */
+    /* The leaders that reached a majority, by how much of their log it had
+     * before their first command. */
+    uint32_t n_close_leaders, n_distant_leaders;
 };
 
 /* Begins or continues the wait, and reports a failure. Call it at the end of

@@ -61,6 +61,10 @@ static const char *why_no_faults(const struct sim_simulation *simulation)
         return "a leader without a majority kept its followers, so a connected "
                "majority committed nothing; only check quorum prevents that";
     }
+    if (simulation->partial.state == SIM_PARTIAL_LAGS) {
+        return "a connected majority committed nothing, but its logs were far "
+               "apart, and a correct Raft may need longer to repair them";
+    }
     if (simulation->partial.state == SIM_PARTIAL_COMMITTED) {
         return "raftsim healed the partial partition after one commit; a "
                "correct Raft with these settings need not do more in it";

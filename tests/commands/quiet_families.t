@@ -94,9 +94,17 @@ One Raft needs all nodes for a commit, and the other needs all of them for an el
   but nothing was committed
   [1]
 
+Nor do the commands of the wait, if the leader sends no node more than its slowest follower has.
+
+  $ sed 's/^    uint64_t last = min(raft->last_index, before + MAX_ENTRIES);/& last = min(last, raft->servers[5].next_index - (follower != 5));/' my_raft.c >edited.c
+  $ cc -shared -fPIC -I"$(raftsim --includedir)" edited.c my_node.c -o my.so
+  $ mesh '[[1, 2], [1, 3], [2, 3], [1, 4]]' --set workload.clients=0
+  but nothing was committed
+  [1]
+
 The wait for that commit keeps the limit on time.
 
-  $ mesh "$apart" --max-virtual-time 3s
+  $ unanimous votes; mesh "$apart" --max-virtual-time 3s
   UNDECIDED
   [1]
 
@@ -196,3 +204,11 @@ A Raft that does not recover for another reason fails too. Here, no server votes
   "log" is not known
   $ echo '{"quiet_family": "logs"}' >b.json; refused raftsim check b.json | pick -o 'write it beside "compose_quiet": true'
   write it beside "compose_quiet": true
+
+## A commit of old entries is found, although the no-op is in the same message as most of them (all)
+
+  $ raftsim init >/dev/null
+  $ sed -i 's/if (raft->log.index..term == raft->term) {/{/' my_raft.c
+  $ cc -shared -fPIC -I"$(raftsim --includedir)" my_raft.c my_node.c -o my.so
+  $ for seed in 1 2; do raftsim run test/quiet-logs --seed $seed --portable --rules --node ./my.so; done | pick -o 'the rule own_term_commits was broken' | uniq
+  the rule own_term_commits was broken
