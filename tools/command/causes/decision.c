@@ -17,6 +17,10 @@
  * also has to grow by this factor. */
 #define MIN_LEAP 5u
 
+/* So many runs of one finding are suspect, whatever happens in other scenarios.
+ */
+#define MANY_RUNS 5u
+
 static bool has_baseline(const struct criteria *criteria)
 {
     return criteria->baseline != NULL && criteria->baseline->path != NULL;
@@ -159,7 +163,8 @@ bool decision_may_have_risen(const struct findings *findings,
                              const struct finding *finding)
 {
     const struct rates_stratum rates = count_pairs(findings, topics, finding);
-    return rates.new_hits > 2 * rates.old_hits;
+    return rates.new_hits > 2 * rates.old_hits ||
+           finding->other.runs_only_here >= MANY_RUNS;
 }
 
 bool decision_has_leapt(const struct paired_runs *pairs)
@@ -178,8 +183,7 @@ bool decision_has_risen(const struct findings *findings,
 {
     const struct rates_stratum rates = count_pairs(findings, topics, finding);
     return rates_chance_of_share(&rates) < MIN_CHANCE_OF_PAIRS ||
-           (decision_has_leapt(&finding->other.own) &&
-            decision_may_have_risen(findings, topics, finding));
+           decision_has_leapt(&finding->other.own);
 }
 
 bool decision_is_beyond_chance(uint64_t hits, uint64_t runs)

@@ -71,7 +71,8 @@ bool decision_has_old_cause(const struct findings *findings,
                             const struct finding *finding);
 
 /* Returns whether this build alone has the finding's signature more than twice
- * as often as the other build alone, which may be chance. */
+ * as often as the other build alone, or the finding itself in many runs. Either
+ * may be chance. */
 bool decision_may_have_risen(const struct findings *findings,
                              const struct topic_list *topics,
                              const struct finding *finding);
