@@ -196,3 +196,7 @@ A follower forgets its vote when it stores a fourth entry. Only the requests aft
   [1]
   $ compile my_raft.c; raftsim replay f --search 2 | pick -o '^(FIXED|UNDECIDED)'
   FIXED
+  $ sed -i 's/"version": "[^"]*"/"version": "1.2.0"/' f/*.json
+  $ raftsim replay f --search 2 | pick -o '^(FIXED|UNDECIDED)|up to the requests after its end'
+  UNDECIDED
+  up to the requests after its end

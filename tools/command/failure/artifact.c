@@ -282,6 +282,9 @@ static void read_head(struct sim_json *json, struct artifact *artifact)
     }
     artifact->file = file == NULL ? NULL : plain_copy(file, TERMINAL_ONE_LINE);
     read_node(json, artifact);
+    const char *release = newer_text_of(json, top, "version");
+    artifact->is_of_this_release =
+        release != NULL && strcmp(release, RAFTSIM_VERSION) == 0;
     read_number(json, top, "machine_version", &artifact->machine_version);
     artifact->max_steps = SIM_UNLIMITED;
     read_number(json, top, "max_steps", &artifact->max_steps);

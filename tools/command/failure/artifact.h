@@ -55,6 +55,7 @@ struct artifact {
     char *last_steps;
     char *file;               /* Path of the scenario. */
     char *node;               /* The Raft, as a value of --node. */
+    bool is_of_this_release;  /* It was judged by the same rules. */
     uint64_t machine_version; /* Version of the simulated machine, or 0. */
     /* Name of the build that failed, or NULL if that is unknown. */
     char *binary;

@@ -115,6 +115,10 @@ static const char *lack_of_evidence(const struct artifact *artifact,
     if (replay->same_hash && !replay->is_after_hash && !is_of_scenario) {
         return "UNDECIDED: the run is the same, so only its check has changed";
     }
+    if (replay->same_hash && replay->is_after_hash &&
+        !artifact->is_of_this_release) {
+        return "UNDECIDED: another release may have had another check";
+    }
     /* A step that now keeps its rule may leave the property nothing to see. */
     bool has_rule = replay->root_cause.step > 0;
     for (uint32_t i = 0; !has_rule && i < sim_property_count(); i++) {
