@@ -113,6 +113,7 @@ static void send_ignored_signals(void)
 }
 
 static _Atomic long receiver;
+static _Atomic int is_created;
 
 static void note_receiver(int signal)
 {
@@ -120,10 +121,17 @@ static void note_receiver(int signal)
     receiver = syscall(SYS_gettid);
 }
 
+/* The C library changes the masks while it creates or ends a thread, and Linux
+ * may then give the signal to this one. */
 static void *signal_process(void *unused)
 {
-    usleep(1000);
+    do {
+        usleep(1000);
+    } while (!is_created);
     kill(getpid(), SIGTERM);
+    while (receiver == 0) {
+        usleep(1000);
+    }
     return unused;
 }
 
@@ -134,10 +142,8 @@ static void send_signals_to_process(void)
     sigset_t set;
     sigaction(SIGTERM, &(struct sigaction){.sa_handler = note_receiver}, NULL);
     pthread_create(&other, NULL, signal_process, NULL);
+    is_created = 1;
     pthread_join(other, NULL);
-    while (receiver == 0) {
-        usleep(1000);
-    }
     printf("the main thread gets the signal: %d\n", receiver == getpid());
 
     sigemptyset(&set);
