@@ -2,6 +2,7 @@
 
 #include "sim/explain/explanation.h"
 #include "sim/explain/symptoms.h"
+#include "sim/record/recorder.h"
 #include "sim/run/internal.h"
 #include "sim/scenario/action_table.h"
 
