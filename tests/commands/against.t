@@ -181,6 +181,20 @@ This library waits for ever in a worker that looks for the guilty line.
   $ refused raftsim merge 1.json 2.json
   raftsim: 2.json: it had another --against than the other reports; give all shards the same
 
+## A shard does not stop at a failure that another shard could show to be old (all)
+
+It does stop if both builds take the same steps up to the guilty one.
+
+  $ build old ''; build differs "$jitter; /voted_for == 0/d"; build same_steps '/voted_for == 0/d'
+  $ shard() { "$@" --against old/my.so --shard 1/2 --stop-after 1 2>err | pick -o '^FAILED: .* runs?\b' | sed 's/.* \(in\|of\) //'; }
+  $ shard check differs/my.so; shard sweep differs/my.so --seeds 1..100
+  23 runs
+  50 runs
+  [1]
+  $ shard check same_steps/my.so
+  1 run
+  [1]
+
 ## A cause that the other build has only in other scenarios is old, and a new one is decided at once (all)
 
 The old build fails only with one node, and the new one also with more. A second assertion is new.

@@ -85,6 +85,15 @@ struct test_tracer test_tracer_of(struct test *test)
                                 test};
 }
 
+/* Returns whether a rate, or a search of the other build, may end the test. It
+ * may not end a shard, because the other shards' runs can reverse either. Only
+ * hangs are too slow to go on. */
+static bool compares_early(const struct test *test)
+{
+    return test->stop_after > 0 &&
+           (!test->reference.is_shard || test->has_hung);
+}
+
 /* A rate may fall again, so it counts only if it can end the search. That of
  * another build also needs all the same runs. */
 static struct criteria criteria_so_far(const struct test *test)
@@ -95,7 +104,7 @@ static struct criteria criteria_so_far(const struct test *test)
     return (struct criteria){.baseline = &test->reference.baseline,
                              .rules_fail = test->verdict.rules,
                              .skips_rates =
-                                 test->stop_after == 0 || lacks_other_runs,
+                                 !compares_early(test) || lacks_other_runs,
                              .accepts_all = test->reference.baseline.updates};
 }
 
@@ -127,7 +136,7 @@ bool test_has_enough(const struct test *test)
 
 bool test_awaits_comparison(const struct test *test)
 {
-    return test->stop_after > 0 && test->reference.examiner.against != NULL &&
+    return compares_early(test) && test->reference.examiner.against != NULL &&
            test->verdict.decision.open_runs > test->n_left_open;
 }
 

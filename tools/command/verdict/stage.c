@@ -149,6 +149,7 @@ static bool take_failure(struct test *test, const struct test_source *source,
                       (failure_is_hang(id) && !failure_is_slow_run(id));
     if (step_hangs && !finding.is_allowed) {
         test->stop_after = 1;
+        test->has_hung = true;
     }
 
     size_t n_before = verdict->findings.count;

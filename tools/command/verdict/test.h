@@ -52,6 +52,7 @@ struct test {
     struct test_pace pace;   /* How fast the required runs are. */
     uint64_t floor_began_us; /* Wall clock when the first of them began. */
     uint64_t n_left_open;    /* Runs that the last comparison has left open. */
+    bool has_hung;           /* A step has hung, and that may be new. */
     uint64_t n_steps;        /* Steps of all runs so far. */
     uint64_t probed_timeout_us; /* The shortest election timeout, or 0. */
     bool has_told_pace;         /* Whether the user knows that they are slow. */

@@ -238,6 +238,9 @@ char *sweep_report_json(const struct sweep_report *report)
     sim_json_close_list(&writer);
     if (sweep_has_reference(report)) {
         put_findings(&writer, report);
+    } else {
+        json_put_if_nonzero(&writer, "single_node_runs",
+                            report->findings.single_node_runs);
     }
     sim_json_put_text(&writer, "verdict",
                       decision_label(&report->decision, false).name);
@@ -470,6 +473,8 @@ static bool read_report(struct sweep_report *report, const cJSON *object)
             return false;
         }
     }
+    json_number(json_member(object, "single_node_runs"),
+                &report->findings.single_node_runs);
     return report->n_scenarios > 0 &&
            ((!report->has_baseline && json_member(object, "against") == NULL) ||
             read_findings(report, object));

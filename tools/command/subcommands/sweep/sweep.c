@@ -115,11 +115,12 @@ static struct criteria criteria_so_far(const struct sweep *sweep)
 {
     const struct baseline *baseline = &sweep->options.reference->baseline;
     const struct other_build *other = &sweep->report.findings.other;
-    /* A rate needs all the same runs of the other build. */
+    /* A rate needs all shards, and all the same runs of the other build. */
+    bool lacks_other_runs =
+        other->node != NULL && other->runs < sweep_report_runs(&sweep->report);
     return (struct criteria){
         baseline, .is_sweep = true,
-        .skips_rates = other->node != NULL &&
-                       other->runs < sweep_report_runs(&sweep->report),
+        .skips_rates = sweep->options.reference->is_shard || lacks_other_runs,
         .accepts_all = baseline->updates};
 }
 
@@ -257,6 +258,7 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
     } else if (sweep->options.stop_after > 0 && has_enough(sweep)) {
         driver_stop(driver);
     } else if (sweep->report.decision.has_open &&
+               !sweep->options.reference->is_shard &&
                sweep_report_runs(&sweep->report) >= sweeper->next_pause &&
                batch->item + 1 == self->n_items &&
                batch->seeds.last < sweep->options.seeds.last) {
@@ -336,7 +338,8 @@ static void finish_reference(struct sweep *sweep, const struct tracer *tracer)
 }
 
 /* Runs the plan. With --stop-after, it pauses to look for failures in the other
- * build, because only a new one counts. */
+ * build, because only a new one counts. A shard does not, because another shard
+ * may show a failure to be old. */
 static void run_plan(struct sweeper *sweeper, struct plan_item *items,
                      const struct tracer *tracer)
 {
@@ -412,8 +415,11 @@ bool sweep_judge(struct sweep *sweep)
     bool good = sweep_apply_baseline(baseline, &sweep->report, is_cut_short);
     sweep->report.error_code =
         driver_exit_code(good ? sweep->end : DRIVER_GIVEN_UP);
-    if (!sweep->has_clusters) { /* Single nodes are all that it is meant to
-                                   test. */
+    /* The count matters only if an excuse can end the runs of larger clusters.
+     */
+    bool has_excuses =
+        request->allow.count > 0 || sweep_has_reference(&sweep->report);
+    if (!sweep->has_clusters || !has_excuses) {
         sweep->report.findings.single_node_runs = 0;
     }
     if (!is_cut_short && sweep->options.plan.time_us == 0 &&
