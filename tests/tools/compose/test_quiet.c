@@ -31,6 +31,8 @@ static void expect_valid(struct quiet_runs runs, uint64_t seed)
     cr_assert_not_null(scenario, "%s", text);
     cr_expect(sim_scenario_is_standard(text, strlen(text)), "%s", text);
     cr_expect_eq(scenario->seed, seed);
+    cr_expect_leq(scenario->n_faults, 64, "sim_struck has no more bits: %s",
+                  text);
     cr_expect_not(sim_scenario_loses_writes(scenario), "%s", text);
     cr_expect((support & COMPOSE_FIVE_NODES) != 0 || scenario->nodes == 3);
     cr_expect_eq(sim_scenario_asks(scenario) & ~support, 0, "%s", text);

@@ -22,9 +22,16 @@
 /* Its last commands come this long before the end of the prelude. */
 #define LAST_COMMAND_MS 100u
 
+/* A quiet run with a burst of writes has at most so many commands. */
+#define BURST_RUN_COMMANDS 100u
+
 uint64_t compose_support(const struct sim_node_type *type)
 {
-    uint64_t max_nodes = program_limits(type).max_nodes;
+    const struct program_limits limits = program_limits(type);
+    uint64_t max_nodes = limits.max_nodes;
+    uint64_t max_commands =
+        limits.max_commands > 0 ? limits.max_commands : limits.usual_commands;
+    bool takes_bursts = max_commands == 0 || max_commands >= BURST_RUN_COMMANDS;
     struct sim_traits traits = sim_traits_of(type);
     bool is_steady = (type->assumes & SIM_ASSUMES_STEADY_CLOCKS) != 0;
     bool has_reads =
@@ -36,6 +43,7 @@ uint64_t compose_support(const struct sim_node_type *type)
                 : COMPOSE_STATE | COMPOSE_LARGE | COMPOSE_HUGE) |
            (is_steady ? 0 : COMPOSE_DRIFT) |
            (max_nodes == 0 || max_nodes >= 5 ? COMPOSE_FIVE_NODES : 0) |
+           (takes_bursts ? COMPOSE_BURSTS : 0) |
            (has_reads ? COMPOSE_READS : 0);
 }
 

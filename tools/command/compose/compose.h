@@ -35,7 +35,8 @@
 #define COMPOSE_READS (UINT64_C(1) << 35)       /* Reads without the log. */
 #define COMPOSE_LARGE (UINT64_C(1) << 36)       /* Can take large values. */
 #define COMPOSE_TIME_OF_DAY (UINT64_C(1) << 37) /* Reads a wall clock. */
-#define COMPOSE_HUGE (UINT64_C(1) << 38) /* Can take even larger values. */
+#define COMPOSE_HUGE (UINT64_C(1) << 38)   /* Can take even larger values. */
+#define COMPOSE_BURSTS (UINT64_C(1) << 39) /* Takes many commands in a run. */
 
 /* Returns the `support` that a type of node declares. */
 uint64_t compose_support(const struct sim_node_type *type);

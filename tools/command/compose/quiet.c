@@ -15,6 +15,8 @@
 #define RETURN_MS 60u /* From the last step of the others to the return. */
 #define SLACK_MS 150u /* For steps that have waited for a leader. */
 
+#define BURST_INTERVAL_US 100u
+
 /* What a node needs to hear its leader again. A power failure closes no
  * connection, so the leader first has to give up its call. */
 #define AFTER_KILL_MS 80u
@@ -228,13 +230,28 @@ static void add_nemesis(struct script *script, const struct quiet_step *step)
     data_add(nemesis, step->action);
 }
 
+static void add_burst(struct script *script, const struct quiet_step *step)
+{
+    uint64_t from_ms = script->earliest_ms + script->pending_ms +
+                       script->slowness * step->after_ms;
+    uint64_t until_us =
+        1000 * from_ms + BURST_INTERVAL_US * ((uint64_t)step->burst + 1);
+    cJSON *nemesis = data_append(
+        script->nemeses,
+        DATA(QUANTITY("every", BURST_INTERVAL_US, "us"), MS("from", from_ms),
+             QUANTITY("until", until_us, "us")));
+    data_add(nemesis, step->action);
+}
+
 static void add_steps(struct script *script, const struct quiet_step *step)
 {
     for (; step != NULL && step->action != NULL; step++) {
         if (!supports(script->support, step->needs)) {
             continue;
         }
-        if (step->is_nemesis) {
+        if (step->burst > 0) {
+            add_burst(script, step);
+        } else if (step->is_nemesis) {
             add_nemesis(script, step);
         } else {
             add_step(script, step->after_ms, step->action);

@@ -28,11 +28,12 @@
 #define SIX_WRITES                                                             \
     WRITE(0, "set", "a"), WRITE(0, "set", "b"), WRITE(0, "set", "c"),          \
         WRITE(0, "set", "d"), WRITE(0, "set", "e"), WRITE(0, "set", "f")
-#define WRITES_24 SIX_WRITES, SIX_WRITES, SIX_WRITES, SIX_WRITES
 
-/* Most Rafts need several messages for these, whatever raftsim's settings say.
- */
-#define BACKLOG WRITES_24, WRITES_24, WRITES_24
+/* Many Rafts send up to 64 entries in a message, whatever raftsim's settings
+ * say. */
+/* clang-format off */
+#define BACKLOG SIX_WRITES, {100, DATA(OBJECT("propose", NUMBER("to", 1), TEXT("key", "a"))), .needs = COMPOSE_BURSTS, .burst = 66}
+/* clang-format on */
 
 /* Only the heir gets the leader's last entry, so no other node can win. */
 #define FAVOURS(leader, heir)                                                  \
@@ -130,7 +131,7 @@ static const struct quiet_phase interludes[] = {
                BEFORE(LATER_TERM(1, SIX_WRITES)),
                STEPS(LEADS_AGAIN(1), LATER_WRITES), STATE,
                .point = QUIET_TRUNCATION},
-    [LATER_BACKLOG] = {"the others commit many entries of an older term",
+    [LATER_BACKLOG] = {"the others commit a backlog of an older term",
                        BEFORE(LATER_TERM(1, BACKLOG)),
                        STEPS(LEADS_AGAIN(1), LATER_WRITES), STATE,
                        .point = QUIET_TRUNCATION},

@@ -29,6 +29,9 @@ struct quiet_step {
      * does not hold up the script. It does not wait for the events of earlier
      * steps. */
     bool is_nemesis;
+    /* Unless 0, the action happens so many times at almost the same moment.
+     * That too is a nemesis, and the script does not wait for it. */
+    uint32_t burst;
 };
 
 struct quiet_phase {
