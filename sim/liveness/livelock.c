@@ -4,6 +4,7 @@
 
 #include "sim/base/numbers.h"
 #include "sim/liveness/majority.h"
+#include "sim/model/log_tree.h"
 
 /* The rounds beyond one for each entry. Thirty split votes in a row are
  * unlikely enough. */
@@ -74,7 +75,8 @@ static struct sim_livelock sample(const struct sim_cluster *cluster,
     struct sim_livelock now = {.since_us = cluster->now_us,
                                .messages = cluster->counts.messages_delivered,
                                .rounds = longest_log(cluster),
-                               .waits_from_us = waits_from_us};
+                               .waits_from_us = waits_from_us,
+                               .backlog = longest_log(cluster)};
     for (uint32_t node = 1; node <= cluster->n; node++) {
         const struct sim_machine *machine = &cluster->machines[node];
         now.position += machine->view.commit_index + machine->last_applied;
@@ -110,6 +112,31 @@ static bool may_be_flood(const struct sim_cluster *cluster, uint64_t still_us,
            still_us >= scenario->expect.progress_within_us / FLOOD_PARTS;
 }
 
+/* Notes the time if a node has got more of the leader's old entries. New ones
+ * do not count, because clients never stop sending them. */
+static void note_copies(struct sim_livelock *livelock,
+                        const struct sim_cluster *cluster)
+{
+    if (cluster->leader == SIM_NONE ||
+        !sim_cluster_runs(cluster, cluster->leader)) {
+        return;
+    }
+    uint64_t copies = 0;
+    for (uint32_t node = 1; node <= cluster->n; node++) {
+        if (!sim_cluster_runs(cluster, node)) {
+            continue;
+        }
+        uint64_t shared = sim_log_tree_common(
+            cluster->tree, cluster->machines[cluster->leader].tip,
+            cluster->machines[node].tip);
+        copies += sim_min(shared, livelock->backlog);
+    }
+    if (copies > livelock->copies) {
+        livelock->copies = copies;
+        livelock->copied_us = cluster->now_us;
+    }
+}
+
 bool sim_livelock_look(struct sim_livelock *livelock,
                        const struct sim_cluster *cluster)
 {
@@ -119,10 +146,12 @@ bool sim_livelock_look(struct sim_livelock *livelock,
     if (now.position != livelock->position) {
         *livelock = now;
     }
+    note_copies(livelock, cluster);
     uint64_t within_us = cluster->scenario->expect.progress_within_us;
     uint64_t asleep_us = asleep_us_of(livelock, cluster);
     uint64_t still_us = now.since_us - livelock->since_us;
-    if (still_us < asleep_us) {
+    bool is_repairing = livelock->copied_us > livelock->since_us + still_us / 2;
+    if (still_us < asleep_us || is_repairing) {
         return false;
     }
     uint64_t timeouts = (still_us - asleep_us) /

@@ -10,7 +10,8 @@
  *   - it backs off, for no longer than the faults have lasted.
  * So a livelock has to outlast all of these together. It also has to last a
  * fixed fraction of "progress_within", because a Raft may wait by polling
- * its clock, which shows no sleep.
+ * its clock, which shows no sleep. Followers that still get old entries are
+ * in no livelock, however many rounds each entry takes.
  *
  * The others may go on committing, as a new leader does with its no-op. So the
  * node that is furthest behind is also watched alone, for a flood of messages
@@ -32,6 +33,9 @@ struct sim_livelock {
     uint64_t rounds;        /* most round trips needed for the next commit */
     uint64_t flood;         /* messages per follower that make a flood */
     uint64_t waits_from_us; /* when the wait for progress began */
+    uint64_t backlog;       /* the length of the longest log at since_us */
+    uint64_t copies; /* the most copies of those entries that nodes have had */
+    uint64_t copied_us; /* when that number last grew */
 };
 
 /* A lagging node's state when its log, commit or applied index last changed. */

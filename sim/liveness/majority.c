@@ -333,6 +333,7 @@ static bool classify_node(struct sim_tolerance *tolerance,
     bool is_timely =
         raft->heartbeat_interval_us + takes_us < raft->election_timeout_min_us;
     bool answers = takes_us < ENDLESS_US && !may_time_out(survey, node);
+    tolerance->excuses_slow_node |= takes_us < ENDLESS_US && !answers;
     if (answers) {
         sim_set_add(&tolerance->following, node);
     }
@@ -394,6 +395,7 @@ bool sim_majority_tolerates_faults(struct sim_tolerance *tolerance)
                  !sim_set_is_empty(&survey.core);
     tolerance->serving = survey.core;
     tolerance->following = survey.core;
+    tolerance->excuses_slow_node = false;
     for (uint32_t node = 1; works && node <= cluster->n; node++) {
         works = sim_set_has(&survey.core, node) ||
                 classify_node(tolerance, &survey, node);

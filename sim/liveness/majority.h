@@ -48,6 +48,7 @@ struct sim_tolerance {
     bool is_demanded;         /* the faults stay, and progress is required */
     struct sim_set serving;   /* nodes that have to answer clients */
     struct sim_set following; /* nodes that have to apply entries */
+    bool excuses_slow_node;   /* one need not, because its calls may time out */
 };
 
 /* Returns whether a majority has to work even if the current faults stay for

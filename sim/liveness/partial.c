@@ -186,7 +186,8 @@ static enum sim_partial_state go_on(struct sim_partial *partial,
         sim_timeouts_us(cluster, WAIT_TIMEOUTS)) {
         return SIM_PARTIAL_WAITS;
     }
-    if (partial->n_distant_leaders > partial->n_close_leaders) {
+    if (partial->n_distant_leaders > 0 &&
+        partial->n_distant_leaders >= partial->n_close_leaders) {
         return SIM_PARTIAL_LAGS;
     }
     if (cluster->checker != NULL) {

@@ -61,7 +61,7 @@ static const char *why_no_faults(const struct sim_simulation *simulation)
         return "a leader without a majority kept its followers, so a connected "
                "majority committed nothing; only check quorum prevents that";
     }
-    if (simulation->partial.state == SIM_PARTIAL_LAGS) {
+    if (simulation->result.was_lagging) {
         return "a connected majority committed nothing, but its logs were far "
                "apart, and a correct Raft may need longer to repair them";
     }
@@ -191,9 +191,8 @@ static void remark_rules_left_out(const struct sim_simulation *simulation,
                         "\"only_rule\" leaves out all rules but %s", only_rule);
     } else if (n_stopped > 0) {
         sim_remarks_add(remarks, SIM_REMARK_NOT_CHECKED, "/expect/keeps_rules",
-                        "a node stopped in the middle of %s; the other steps "
-                        "keep the rules",
-                        sim_count(n_stopped, "step").text);
+                        "a node stopped in the middle of a step; the other "
+                        "steps keep the rules");
     }
 }
 

@@ -40,6 +40,20 @@ A scenario that does not ask for the promises gets the time that it gives.
   $ outcome --portable --set workload.rate=100/s
   as_expected after 20 s or more
 
+## It may need many rounds for each entry, as long as the follower gets them (all)
+
+Node 3 needs many uncommitted entries before the next commit. Only one request in 200 has an entry for it, or in the second run none.
+
+  $ echo '{"description": "x", "duration": "1500ms", "network": {"delay": "5ms"}, "workload": {"clients": 0},
+  >   "nemeses": [{"every": "20ms", "from": "200ms", "until": "800ms", "propose": {"to": 1, "key": "k"}}],
+  >   "faults": [{"at": "0s", "expire_timer": 1}, {"at": "100ms", "crash": [2, 3]}, {"at": "1s", "restart": [1, 3]}],
+  >   "expect": {"progress_within": "60s", "despite_faults": true}}' >behind.json
+  $ raft 's/before:before + 64/before:before + (random.random() < 0.005)/'; outcome --portable
+  as_expected after 7 s or more
+  $ raft 's/before:before + 64/before:before/'; outcome --portable
+  unexpected in a livelock after 0 s or more
+  [1]
+
 ## A Raft may sleep for long before it calls a peer again (all)
 
   $ raft 's/^            self.file = None$/&; time.sleep(150)/'

@@ -128,6 +128,11 @@ Nodes 4 and 5 depose each leader before node 3 has caught up.
   $ raftsim sweep behind.json --seeds 1..3 -q 2>/dev/null | pick -o '^(PASSED|FAILED)'
   PASSED
 
+Such a run is counted, so that a test can mention it.
+
+  $ raftsim run behind.json --json --brief | pick -o '"with_lagging_majority":true'
+  "with_lagging_majority":true
+
 A majority that elects no leader has no such excuse.
 
   $ careful faithful lonely-leader-mended 's/!message->ok && has_leader/(has_leader || raft->last_index > 0)/'
@@ -212,3 +217,12 @@ A Raft that does not recover for another reason fails too. Here, no server votes
   $ cc -shared -fPIC -I"$(raftsim --includedir)" my_raft.c my_node.c -o my.so
   $ for seed in 1 2; do raftsim run test/quiet-logs --seed $seed --portable --rules --node ./my.so; done | pick -o 'the rule own_term_commits was broken' | uniq
   the rule own_term_commits was broken
+
+## A program that takes only few commands gets no such backlog (all)
+
+  $ for most in 20 200; do
+  >   raftsim help template | sed 's/"stays_alive": True/&, "max_commands": '$most/ >limited.py
+  >   raftsim run test/quiet-logs --portable --node "python3 limited.py" | pick -o '[0-9]+ entries committed'
+  > done
+  24 entries committed
+  85 entries committed

@@ -311,3 +311,10 @@ Node 1 makes node 4 a voter while it is cut off. The next leader gives node 4 a 
   >   "faults": [{"at": "500ms", "remove": 1, "optional": true}, {"after": "0s", "crash": 1, "optional": true}]' >rejected.json
   $ raftsim run rejected.json --details | pick -o 'virtual time *[0-9]*' | squeeze
   virtual time 1
+
+## A run is counted if a slow follower did not have to keep up (all)
+
+  $ slow_run() { raftsim run test/followers-slow --portable --json --brief "$@" | grep -c with_excused_follower; }
+  $ slow_run; slow_run --node ../tests/python/threaded.py
+  0
+  1

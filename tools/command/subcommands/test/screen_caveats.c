@@ -85,6 +85,19 @@ static void add_held_partitions(struct sim_text *text,
     }
 }
 
+static void add_lagging_majorities(struct sim_text *text,
+                                   const struct test_verdict *verdict)
+{
+    uint64_t count = test_sum(verdict->counts[RUN_COUNT_LAGGING]);
+    if (count > 0) {
+        sim_text_add(text,
+                     "Remark: in %s, a connected majority committed nothing "
+                     "during a partial partition. Its logs were far apart, so "
+                     "raftsim cannot tell a slow repair from a defect.",
+                     sim_count(count, "run").text);
+    }
+}
+
 /* Names what no follower was sent, if raftsim can read the messages. */
 static void add_log_relations(struct sim_text *text,
                               const struct test_verdict *verdict)
@@ -206,6 +219,8 @@ struct strvec test_caveats(const struct test_verdict *verdict,
     add_late_campaigns(&text, verdict);
     flush_caveat(&caveats, &text);
     add_held_partitions(&text, verdict);
+    flush_caveat(&caveats, &text);
+    add_lagging_majorities(&text, verdict);
     flush_caveat(&caveats, &text);
     add_unchecked_properties(&text, verdict);
     flush_caveat(&caveats, &text);
@@ -439,6 +454,8 @@ void test_print_scope_briefly(const struct test_verdict *verdict, FILE *out)
     add_late_campaigns(&text, verdict);
     test_print_paragraph(&text, 0, out);
     add_held_partitions(&text, verdict);
+    test_print_paragraph(&text, 0, out);
+    add_lagging_majorities(&text, verdict);
     test_print_paragraph(&text, 0, out);
     add_unparsed_reads(&text, verdict);
     test_print_paragraph(&text, 0, out);
