@@ -39,8 +39,8 @@ enum sim_remark_kind {
                             number, without proof of a leak */
     SIM_REMARK_OTHER_NODE, /* a restart or resume that selects anew, and so can
                               miss the node of an earlier crash or pause */
-    SIM_REMARK_SURVIVED,   /* a failed check of /continue_after; `pointer`
-                              holds the check's name */
+    SIM_REMARK_SURVIVED, /* a failed check of /continue_after, or a rule that a
+                            waiver covers; `pointer` holds its name */
     SIM_REMARK_LATE_CAMPAIGN, /* a majority that began no term in time */
     SIM_REMARK_UNCONFIRMED,   /* a shrunk scenario that may have missed the
                                  situation of its failure */

@@ -228,15 +228,39 @@ static bool is_cut_short(const struct sim_expect_tracker *tracker,
            violation->time_us <= tracker->ended_us;
 }
 
-/* Marks the misses that a longer run might have made good in time. */
+/* Returns whether a longer run might have made the miss good in time. */
+static bool is_early(const struct missed *missed, uint64_t now_us)
+{
+    return missed->late.kind != LATE_NOT && missed->late.due_us >= now_us;
+}
+
 static void mark_early_misses(struct sim_expect_tracker *tracker,
                               uint64_t now_us)
 {
     for (uint32_t i = tracker->n_missed_by_end; i < tracker->n_missed; i++) {
         struct missed *missed = &tracker->missed[i];
-        missed->miss.is_cut_short =
-            missed->late.kind != LATE_NOT && missed->late.due_us >= now_us;
+        missed->miss.is_cut_short = is_early(missed, now_us);
     }
+}
+
+/* Notes what a window has already missed, although the run ends within it. */
+static void check_open_window(struct sim_expect_tracker *tracker,
+                              struct window_state *state, uint64_t now_us,
+                              const struct sim_expect_sample *sample)
+{
+    uint32_t n_kept = tracker->n_missed;
+    state->end = *sample;
+    expect__check(tracker, state, now_us, sample);
+    for (uint32_t i = n_kept; i < tracker->n_missed; i++) {
+        const struct missed missed = tracker->missed[i];
+        tracker->missed[i] = (struct missed){.late.kind = LATE_NOT};
+        if (!is_early(&missed, now_us)) {
+            tracker->missed[n_kept++] = missed;
+        } else if (!missed.late.came) {
+            tracker->n_watched--;
+        }
+    }
+    tracker->n_missed = n_kept;
 }
 
 /* Notes the windows whose end the run did not reach. */
@@ -271,6 +295,12 @@ uint32_t sim_expect_finish(struct sim_expect_tracker *tracker, uint64_t now_us,
     if (!tracker->ended) {
         sim_expect_end(tracker, now_us, sample, false);
         mark_early_misses(tracker, now_us);
+        for (uint32_t i = 0; i < tracker->count; i++) {
+            if (tracker->windows[i].phase == OPEN) {
+                check_open_window(tracker, &tracker->windows[i], now_us,
+                                  sample);
+            }
+        }
         check_cut_short(tracker, now_us);
     }
     if (is_cut_short(tracker, violation)) {

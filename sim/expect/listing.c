@@ -67,7 +67,7 @@ static const char *why_unchecked(const struct listing *listing, enum need need)
         return "a " SIM_OPAQUE_NOUN " hides its state";
     }
     if (!listing->state->is_checked) {
-        return "the run ended before its time did";
+        return "the run ended before its window did";
     }
     return need == NEEDS_WAITS && listing->state->n_waits == 0
                ? "no client waited in that time"

@@ -343,7 +343,8 @@ static const struct sim_key top_keys[] = {
     {"only_rule", &rule, AT(only_rule), .min = 1,
      .text =
          "Limits `expect.keeps_rules` to the [rule](checks.md#rules) of this "
-         "name, and ends the run at its first breach. raftsim writes it to "
+         "name, and ends the run at its first breach, without checking other "
+         "expectations. raftsim writes it to "
          "show a newly broken rule apart from an old defect."},
     {"machine_version", &scenario__count, AT(machine_version), .min = 1,
      .max = UINT32_MAX, .default_text = "",

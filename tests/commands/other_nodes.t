@@ -32,8 +32,8 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
   s.json: 30 of 30 seeds as expected (1 to 30)
       not tested, because the node lacks them: pre_vote, check_quorum
   s.json: waived by --allow: exactly_once.logged_without_request, in 30 runs, first with seed 1
-  No run with several nodes got past the checks that --allow waives, so none was
-  tested to its end.
+  No run with several nodes got past the checks that --allow waives, which can
+  hide other failures.
   UNDECIDED: 30 runs (--node ../build/tests/variants/logged-twice.so)
   [1]
   $ raftsim merge r.json | pick waived

@@ -74,6 +74,37 @@ What was asked for is evaluated, or the result names it. test_accounts.py draws 
   UNDECIDED
   [1]
 
+## So is its merged report, although runs of one node have passed (all)
+
+  $ build 's/is_majority(raft, copies)/copies > 0/'
+  $ echo '{"nodes": {"one_of": [1, 3, 5]}, "duration": "1s"}' >s.json
+  $ for i in 1 2; do raftsim sweep s.json --seeds 1..50 --node ./my.so --allow committed_on_quorum --shard $i/2 --json $i.json >out 2>&1; done
+  $ raftsim merge 1.json 2.json | pick -o '^(UNDECIDED|PASSED)'
+  UNDECIDED
+  [1]
+  $ for again in 1.json ''; do raftsim merge 1.json 2.json $again --json all.json >out; grep single_node_runs all.json; done | uniq | wc -l
+  1
+
+A waiver names the rules that it covers, and a run that only_rule ends counts as cut short.
+
+  $ waive() { raftsim sweep s.json --set nodes=3 --seeds 1..2 --node ./my.so --rules --allow "$@" 2>&1; }
+  $ waive committed_on_quorum | pick -o 'majority_commits, in 2 runs: was broken'
+  majority_commits, in 2 runs: was broken
+  [1]
+  $ rm my_*; build 's/is_majority(raft, votes)/votes > 1/'
+  $ waive majority_elects --set nodes=5 --set only_rule=majority_elects | pick -o '^(UNDECIDED|PASSED|FAILED)'
+  UNDECIDED
+  [1]
+
+## A waived violation within a window excuses only what was not yet due (all)
+
+  $ build 's/is_majority(raft, copies)/index > 40 || &/'
+  $ for key in '"leader_within": "1ms"' '"elections_at_most": 0' '"answered_within": "1ms"' '"leader_within": "1s"' '"commits_at_least": 9000' '"elections_at_least": 9'; do
+  >   echo '{"nodes": 3, "duration": "10s", "expect": {"during": [{"until": "9s", '"$key"'}]}}' >s.json
+  >   raftsim run s.json --node ./my.so --allow committed_on_quorum | pick -o '^(ALLOWED|FAILED)'
+  > done | xargs
+  FAILED FAILED FAILED ALLOWED ALLOWED ALLOWED
+
 ## Many seeds, -q and JUnit also name what was not checked
 
   $ scenario '"faults": [{"when": {"term_reached": 50}, "crash": "leader"}], "expect": {"terms_at_most": 9}' >s.json

@@ -378,7 +378,7 @@ const char *decision_doubt(const struct decision *decision)
     }
     if (decision->is_all_waived) {
         return "No run with several nodes got past the checks that --allow "
-               "waives, so none was tested to its end.";
+               "waives, which can hide other failures.";
     }
     return decision->is_all_untested ? "No scenario could be tested." : NULL;
 }

@@ -204,13 +204,26 @@ static bool make_run(struct run *run, struct one_run *one)
 static bool waive_if_allowed(const struct run *run, const struct report *report,
                              struct sim_remarks *remarks)
 {
+    const struct sim_result *result = &report->outcome->result;
     struct failure failure;
-    failure_of(&failure, &report->outcome->result, report->differs);
-    bool is_allowed = failure_is_allowed(&failure, &run->request.allow);
-    if (is_allowed) {
+    failure_of(&failure, result, report->differs);
+    if (!failure_is_allowed(&failure, &run->request.allow)) {
+        return false;
+    }
+
+    if (result->rule != NULL && report->scenario->only_rule != NULL) {
+        /* The rule's name alone would mean that the run went on. */
+        sim_remarks_add(remarks, SIM_REMARK_ALLOWED,
+                        sim_phrase("%s (only_rule)", result->rule).text,
+                        "ended the run, and is waived by --allow");
+    } else {
         failure_remark_allowed(&failure, remarks);
     }
-    return is_allowed;
+    for (uint32_t i = 0; result->violated && i < result->n_breaches; i++) {
+        sim_remarks_add(remarks, SIM_REMARK_SURVIVED, result->breaches[i].rule,
+                        "was broken in a run whose violation is waived");
+    }
+    return true;
 }
 
 /* Returns the check that --keep-going goes on after, as a set; or 0. */
