@@ -62,12 +62,21 @@ uint64_t sim_rec_term_of_vote(const struct sim_recorder *rec,
 }
 
 /* Returns whether the message is unreadable, and its sender voted for its
- * receiver in `term`. A thread may answer when the node is in a later term. */
+ * receiver in `term`. A thread may answer when the node is in a later term, or
+ * just before the node shows its vote. */
 static bool may_be_late_vote(const struct sim_recorder *rec,
                              const struct rec_message *sent, uint64_t term)
 {
-    bool is_opaque = sent != NULL && sent->message.kind == SIM_MESSAGE_OTHER;
-    SIM_REC_FOR_EACH_STANDING (at, rec, is_opaque ? sent->made : REC_NONE) {
+    if (sent == NULL || sent->message.kind != SIM_MESSAGE_OTHER) {
+        return false;
+    }
+    bool may_show_late =
+        rec->machines[sent->from].traits.exempt.late_outputs &&
+        sim_rec_get(rec, sent->made)->view.hard_state.term == term &&
+        sim_rec_get(rec, sent->made)->view.hard_state.vote == SIM_NONE;
+    uint32_t last =
+        may_show_late ? sim_rec_at(rec, sent->from, sent->arrived) : sent->made;
+    SIM_REC_FOR_EACH_STANDING (at, rec, last) {
         struct sim_hard_state had = sim_rec_get(rec, at)->view.hard_state;
         if (had.term <= term) {
             return had.term == term && had.vote == sent->to;

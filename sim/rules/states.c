@@ -392,6 +392,19 @@ static bool all_leaders_have(const struct rule_step *s, sim_tip entry)
     return is_known;
 }
 
+/* Returns whether the step's message is from a node that had the follower's new
+ * entries and its term. The follower cannot know that this node does not lead.
+ */
+static bool may_be_misled(const struct rule_step *s)
+{
+    if (s->input == NULL) {
+        return false;
+    }
+    const struct rec_record *sender = sim_rec_get(s->rec, s->input->made);
+    return sender->view.hard_state.term >= s->before->hard_state.term &&
+           sim_log_tree_contains(s->rec->tree, sender->tip, s->r->tip);
+}
+
 bool rules__deletes_leaders_entry(const struct rule_step *s)
 {
     const struct sim_log_tree *tree = s->rec->tree;
@@ -413,7 +426,8 @@ bool rules__deletes_leaders_entry(const struct rule_step *s)
                sim_show_text(s->evidence, "the leader has", "the same entry");
     }
     /* There is a conflict, but not with the leader that it has to follow. */
-    return rules__report(
+    return !may_be_misled(s) &&
+           rules__report(
                s->how,
                ", though it is in term %" PRIu64 ", whose leader has %s",
                s->after->hard_state.term, sim_phrase_entry(position).text) &&

@@ -6,6 +6,7 @@
 #include "sim/configuration.h"
 #include "sim/model/log_tree.h"
 #include "sim/model/memberships.h"
+#include "sim/record/queries.h"
 #include "sim/record/recorder.h"
 #include "sim/rules/rules.h"
 
@@ -146,6 +147,23 @@ static void begin_with_conflict(void)
 }
 
 /* --- terms and votes ------------------------------------------------------ */
+
+Test(states, a_vote_counts_although_it_shows_only_after_its_reply_has_left)
+{
+    for (uint32_t vote = 1; vote <= 3; vote += 2) {
+        begin();
+        become(1, SIM_CANDIDATE, 1, 1);
+        become(3, SIM_CANDIDATE, 1, 3);
+        become(2, SIM_FOLLOWER, 1, SIM_NONE);
+        uint32_t reply =
+            post(2, 1, (struct sim_message){.kind = SIM_MESSAGE_OTHER});
+        become(2, SIM_FOLLOWER, 1, vote);
+        step_with(1, reply, NULL);
+        struct sim_set votes = sim_rec_votes(rec, rec->latest[1], NULL);
+        cr_expect_eq(sim_set_has(&votes, 2), vote == 1);
+        expect(NO_VIOLATION);
+    }
+}
 
 Test(states, an_old_vote_is_a_violation_only_if_the_node_acts_on_it)
 {
@@ -333,6 +351,29 @@ Test(states, a_follower_takes_back_only_what_it_cannot_have_promised)
         }
         write_log(3, "12");
         expect(has_sent ? "no_match_is_deleted" : NO_VIOLATION);
+    }
+}
+
+/* The deposed leader sends its old entries, before or after it has adopted its
+ * successor's term. */
+Test(states, a_follower_is_not_blamed_for_entries_that_come_in_its_own_term)
+{
+    for (uint64_t senders_term = 1; senders_term <= 2; senders_term++) {
+        begin();
+        elect(1, 1, 2);
+        write_log(1, "11");
+        elect(2, 2, 3);
+        write_log(2, "2");
+        write_log(3, "2");
+        post_bytes(3, 2);
+
+        become(1, senders_term == 1 ? SIM_LEADER : SIM_FOLLOWER, senders_term,
+               senders_term == 1 ? 1 : SIM_NONE);
+        uint32_t request =
+            post(1, 3, (struct sim_message){.kind = SIM_MESSAGE_OTHER});
+        set_log(3, "11");
+        step_with(3, request, NULL);
+        expect(senders_term == 1 ? "no_match_is_deleted" : NO_VIOLATION);
     }
 }
 
