@@ -140,8 +140,8 @@ static const struct {
                                  "An entry that is committed in a term is in "
                                  "the logs of the leaders of all later terms.",
                                  .hidden = hides_leaders_log,
-                                 .unit = {"new leader's log",
-                                          "new leaders' logs"}},
+                                 .unit = {"check of a new leader's log",
+                                          "checks of new leaders' logs"}},
     [SIM_STATE_MACHINE_SAFETY] =
         {"state_machine_safety",
          TITLES("State Machine Safety", "paper, Figure 3"),

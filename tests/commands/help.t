@@ -62,6 +62,13 @@ The options of workers come last, and are not in the synopsis.
   FOR WORKERS
   --per-message
 
+## A key for one node lists no word for several
+
+  $ for key in transfer faults.crash; do raftsim help $key | unwrap | pick -o '"(a follower|followers)",'; done
+  "a follower",
+  "a follower",
+  "followers",
+
 ## Each option has its help, even if a page or a key has the same name (all)
 
   $ raftsim help --table | grep -oE -e '--[a-z-]+' | sed -n 's/^--\([a-z]\)/\1/p' | sort -u >names

@@ -89,7 +89,7 @@ Only the timeline of the script and the expectations may make a pass longer. The
     Election Safety       held for 2 leaders
     Leader Append-Only    held for 31 changes to leaders' logs
     Log Matching          held for 141 changes to logs
-    Leader Completeness   held for 1 new leader's log
+    Leader Completeness   held for 1 check of a new leader's log
     State Machine Safety  held for 264 commits and applied entries
     hash                  4eb669cd8301bf57
     The same seed gives this run and this hash. --details prints more.

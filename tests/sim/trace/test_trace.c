@@ -183,6 +183,9 @@ Test(trace, what_became_of_the_node)
         {SIM_INPUT_WRITTEN, VIEW(SIM_LEADER, 4, 2, 0),
          VIEW(SIM_FOLLOWER, 6, 3, 0),
          AT "write 7 durable\n" AT "steps down, follows 3 in term 6\n"},
+        {SIM_INPUT_WRITTEN, VIEW(SIM_LEADER, 4, 2, 0),
+         VIEW(SIM_FOLLOWER, 6, 2, 0),
+         AT "write 7 durable\n" AT "steps down, follower in term 6\n"},
         {SIM_INPUT_WRITTEN, VIEW(SIM_CANDIDATE, 4, 0, 0),
          VIEW(SIM_FOLLOWER, 4, 3, 0),
          AT "write 7 durable\n" AT "gives up, follows 3 in term 4\n"},
@@ -369,14 +372,16 @@ Test(trace, requests_and_their_answers)
         {{.kind = SIM_INPUT_CHANGE, .change = {CLIENT_6 | 77, &members, false}},
          AT "is asked to change the members to voters 1, 2, 3; learner 4\n"},
         {{.kind = SIM_INPUT_CHANGE, .change = {CLIENT_6 | 77, &members, true}},
-         AT "is asked to change the members to voters 1, 2, 3; learner 4; joint\n"},
+         AT "is asked to change the members to voters 1, 2, 3; learner 4; "
+            "joint\n"},
         {{.kind = SIM_INPUT_TRANSFER, .transfer = {CLIENT_6 | 77, 3}},
          AT "is asked to transfer leadership to 3\n"},
         {{.kind = SIM_INPUT_TRANSFER, .transfer = {CLIENT_6 | 77, SIM_NONE}},
          AT "is asked to transfer leadership to the best candidate\n"},
         {{.kind = SIM_INPUT_READ, .read = {.tag = CLIENT_6 | 77}},
          AT "receives a read from client 6\n"},
-        {{.kind = SIM_INPUT_READ, .read = {.tag = CLIENT_6 | 77, .lease = true}},
+        {{.kind = SIM_INPUT_READ,
+          .read = {.tag = CLIENT_6 | 77, .lease = true}},
          AT "receives a read by lease from client 6\n"},
     };
     static const struct {
@@ -536,7 +541,8 @@ Test(trace, members_that_come_and_go)
         {17, 12, 17, "again voters 1, 2, 3; learner 4 (entry 12)\n"},
         {17, 12, 13, "again voters 1, 2, 3; learner 4 (entry 12)\n"},
         {17, 0, 9, "again voters 1, 2, 3; learner 4 (as at the start)\n"},
-        {17, 12, 12, "now voters 1, 2, 3; learner 4 (entry 12)\n"}, /* another */
+        {17, 12, 12,
+         "now voters 1, 2, 3; learner 4 (entry 12)\n"}, /* another */
         {17, 18, 18, "now voters 1, 2, 3; learner 4 (entry 18)\n"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {

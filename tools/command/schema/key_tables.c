@@ -204,6 +204,9 @@ static void add_words(struct table *table, const struct sim_key_type *type)
     size_t count =
         sim_key_keywords(type->item != NULL ? type->item : type, words);
     for (size_t i = 0; i < count; i++) {
+        if (type->is_single && sim_selector_is_plural(words[i].name)) {
+            continue;
+        }
         struct entry *entry = add_entry(table);
         sim_text_add(&entry->cells[TERM], "\"%s\"", words[i].name);
         sim_text_put(&entry->cells[MEANING],

@@ -37,9 +37,7 @@ static const struct help_line results[] = {
      "that 20 would have shown it. A defect that keeps its rate escapes that "
      "less than once in 1000 times. A run counts only if it has the faults "
      "that all those failures had. The rate is not used if the node declares "
-     "other election timeouts, or if any run fails differently. Nor is it used "
-     "for an adapter's stall without a guilty step, if the run takes another "
-     "way before its first message arrives or its first write ends."},
+     "other election timeouts, or if any run fails differently."},
     {"UNDECIDED",
      "The run did not fail, but it took another way before that step, "
      "the file names no such step, the rule is still broken, the check is off "
