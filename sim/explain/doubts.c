@@ -53,7 +53,7 @@ static bool doubts_position(const struct sim_recorder *rec,
                             const struct rec_message *sent,
                             struct sim_text *text)
 {
-    if (!sim_rules_is_misstated(rec, sent)) {
+    if (sent == NULL || !sim_rules_is_misstated(rec, sent)) {
         return false;
     }
 
@@ -312,8 +312,11 @@ void sim_why_doubt(const struct sim_recorder *rec,
     uint32_t record = rec->latest[blame->node];
     if (blame->rule != NULL) {
         const struct sim_why_line *line = &story->breach;
-        sent = line->message != NULL ? &rec->messages[line->number] : NULL;
-        record = sent != NULL ? sent->made : line->record;
+        record = line->record;
+        if (line->message != NULL) {
+            sent = &rec->messages[line->number];
+            record = sent->made;
+        }
     }
     if (doubts_start(rec, record, &text) || doubts_position(rec, sent, &text) ||
         doubts_earlier_position(rec, record, &text)) {

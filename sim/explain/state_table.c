@@ -1,5 +1,6 @@
 #include "sim/explain/state_table.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -259,6 +260,7 @@ static void add_indexes(struct sim_text *text, const struct table *table,
 static char *row_of(const struct table *table, const struct block *block,
                     uint32_t id)
 {
+    assert(block->end <= table->n_columns);
     struct sim_text row = {0};
     if (block->has_state) {
         add_node(&row, table, &table->nodes[id]);

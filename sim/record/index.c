@@ -100,6 +100,7 @@ static void visit_record(const struct sim_recorder *rec,
                          struct rec_index *index, uint32_t record)
 {
     const struct question *question = &index->question;
+    assert(question->fold != NULL || question->mark != NULL);
     const struct rec_record *r = &rec->records[record];
     struct points *list = &index->lists[question->is_of_all ? 0 : r->node];
     const struct rec_visit visit = {

@@ -11,6 +11,8 @@
  * change of the store is a write. That is of a vote if no node seems to lead,
  * and else of entries.
  */
+#include <assert.h>
+
 #include "sim/check/checker.h"
 #include "sim/world/cluster_internal.h"
 
@@ -64,6 +66,7 @@ static uint64_t traffic_expiry_us(const struct sim_cluster *cluster)
 static uint32_t count_two_way_peers(const struct sim_cluster *cluster,
                                     uint32_t node)
 {
+    assert(world_of(cluster)->guess != NULL);
     const struct traffic *nodes = world_of(cluster)->guess->nodes;
     uint32_t count = 0;
     for (uint32_t other = 1; other <= cluster->n; other++) {

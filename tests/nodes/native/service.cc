@@ -34,7 +34,8 @@ static int read_key(void *context, const char *key, raftsim_reply *reply)
         return RAFTSIM_UNKNOWN;
     }
     if (auto command = raft.find(std::string(key) + "=", position->index)) {
-        raftsim_value(reply, command->data(), command->size());
+        const std::string &value = *command;
+        raftsim_value(reply, value.data(), value.size());
     }
     return RAFTSIM_OK;
 }

@@ -189,11 +189,13 @@ static void lock_briefly()
 
 static void read_nothing()
 {
+    // NOLINTNEXTLINE(clang-analyzer-core.*): it is meant to crash.
     std::cout << *getenv("MISSING");
 }
 
 static void measure_nothing()
 {
+    // NOLINTNEXTLINE(clang-analyzer-core.*): it is meant to crash.
     std::cout << strlen(getenv("MISSING")) << std::endl;
 }
 
