@@ -24,6 +24,7 @@ static void read_text(struct operations *operations, const char *text)
 /* Returns a copy with `to` in place of each `from`, to be freed. */
 static char *replace(const char *text, const char *from, const char *to)
 {
+    cr_assert_not_null(text);
     struct sim_text copy = {0};
     for (const char *at; (at = strstr(text, from)) != NULL;
          text = at + strlen(from)) {

@@ -96,7 +96,7 @@ Test(child, is_reaped_with_its_descendants)
 {
     struct child_work work = {start_descendants};
     struct child child;
-    pid_t pids[4];
+    pid_t pids[4] = {0};
     cr_assert(child_start(&child, &(struct child_options){.work = &work,
                                                           .out = CHILD_PIPE,
                                                           .own_group = true}));

@@ -213,6 +213,7 @@ static struct option_use use_of(const struct option_table *table, int key,
     } else {
         use.spelling = sim_phrase("%.*s", (int)size, word);
     }
+    assert(is_wrong || use.row != NULL);
     bool has_value = !is_wrong && use.row->value != NULL;
     use.value = has_value ? optarg : joined;
     return use;

@@ -211,9 +211,10 @@ void diagnosis__warn_of_edits(struct diagnosis *diagnosis, const char *node)
         &statement->reply,      &statement->reply_decision,
         &statement->preemption, &statement->write,
         &statement->read,       &statement->freed,
-        &statement->allocated,  NULL};
+        &statement->allocated};
+    size_t count = sizeof locations / sizeof(struct diagnosis_location *);
     bool has_warned = false;
-    for (size_t i = 0; locations[i] != NULL && !has_warned; i++) {
+    for (size_t i = 0; i < count && !has_warned; i++) {
         has_warned = warn_of_edit(diagnosis, node, locations[i]);
     }
     for (size_t i = 0; i < diagnosis->n_threads && !has_warned; i++) {

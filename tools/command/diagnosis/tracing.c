@@ -122,6 +122,7 @@ void tracing_add_step(struct source_trace *trace, struct traced_step step,
                                 count + (size_t)cJSON_GetArraySize(list) + 2,
                                 sizeof *trace->items);
         trace->end = trace->items + count;
+        /* NOLINTNEXTLINE(clang-analyzer-core.*): it has just grown. */
         *trace->end++ = (struct traced_event){step, .what = TRACED_STEP};
         JSON_FOR_EACH (item, list) {
             *trace->end++ = read_item(&trace->memory, step, item);

@@ -71,7 +71,8 @@ static void remark_value(const struct comparison *comparison,
 static void compare(const struct comparison *comparison, const char *pointer,
                     const cJSON *before, const cJSON *after)
 {
-    const cJSON *item = cJSON_IsArray(after) ? after->child : NULL;
+    const cJSON *item =
+        cJSON_IsArray(after) ? cJSON_GetArrayItem(after, 0) : NULL;
     int n_gone = cJSON_IsArray(after)
                      ? cJSON_GetArraySize(before) - cJSON_GetArraySize(after)
                      : 0;

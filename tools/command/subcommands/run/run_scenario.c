@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/base/remarks.h"
+#include "sim/base/text.h"
 #include "sim/check/checks.h"
 #include "sim/check/survivable.h"
 #include "sim/expect/listing.h"

@@ -209,6 +209,7 @@ static void join_digests(struct sweep_scenario *scenario,
             k < other->n_digests ? &other->digests[k] : NULL;
         bool from_a = a != NULL && (b == NULL || a->batch <= b->batch);
         bool both = a != NULL && b != NULL && a->batch == b->batch;
+        /* NOLINTNEXTLINE(clang-analyzer-core.*): one of them has an item. */
         all[n++] = from_a ? *a : *b;
         i += from_a ? 1 : 0;
         k += !from_a || both ? 1 : 0;

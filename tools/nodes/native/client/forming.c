@@ -295,6 +295,7 @@ static _Noreturn void become_raftsim(const char *folder, const char *output)
     setenv("RAFTSIM_FORMED_INTO", folder, 1);
     setenv("RAFTSIM_PRINTS", "1", 1);
     setenv("XDG_STATE_HOME", folder, 1);
+    /* NOLINTNEXTLINE(clang-analyzer-core.*): raftsim sets it for each kit. */
     execl(getenv("RAFTSIM"), "raftsim", "run", scenario, "--node", source.path,
           "--quiet", (char *)NULL);
     perror("raftsim");

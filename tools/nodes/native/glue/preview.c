@@ -186,6 +186,7 @@ static void isolate(void)
 
 static _Noreturn void run_segment(ucontext_t *start)
 {
+    assert(start != NULL);
     greg_t *registers = start->uc_mcontext.gregs;
     if (task.goal == LISTS_INSTRUCTIONS) {
         list_instruction((uintptr_t)registers[REG_RIP]);

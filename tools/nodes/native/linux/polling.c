@@ -163,7 +163,7 @@ SYSCALL(pselect6, int n_bits, void *reads, void *writes, void *exceptions,
         {reads, writes, exceptions}};
     uint64_t until_ns = clock_after_ns(timeout);
     long count = poll_until(count_ready_in_sets, &query, until_ns);
-    if (until_ns != NEVER) {
+    if (timeout != NULL && until_ns != NEVER) {
         *timeout = clock_span_of(until_ns - sim_min(until_ns, machine.now_ns));
     }
     return count < 0 ? count : scan_fd_sets(&query, true);

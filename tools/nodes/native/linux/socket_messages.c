@@ -82,6 +82,7 @@ static long try_receive(struct description *base, void *argument)
     size_t size = sim_min(arrival.size, (size_t)room);
     transfer->n_lost = arrival.size - size;
     if (size > 0 && !transfer->drops) {
+        assert(transfer->data != NULL);
         memcpy(transfer->data + transfer->done, arrival.data, size);
     }
     transfer->done += size;
@@ -268,7 +269,10 @@ SYSCALL(sendto, int descriptor, void *data, size_t size, int flags,
     struct address to = {0, 0};
     long error = 0;
     struct socket *socket = socket_at(descriptor, &error);
-    if (socket != NULL && socket->type == SOCK_DGRAM && address != NULL) {
+    if (socket == NULL) {
+        return error;
+    }
+    if (socket->type == SOCK_DGRAM && address != NULL) {
         error = socket_read_address(socket, address, address_size, &to);
         transfer.node = error == 0 ? socket_route(to) : 0;
         transfer.port = to.port;

@@ -310,12 +310,14 @@ SYSCALL(connect, int descriptor, const struct sockaddr *bytes, int size)
     struct address address;
     long error = 0;
     struct socket *socket = socket_at(descriptor, &error);
-    if (socket != NULL && bytes != NULL && size >= (int)sizeof(sa_family_t) &&
+    if (socket == NULL) {
+        return error;
+    }
+    if (bytes != NULL && size >= (int)sizeof(sa_family_t) &&
         bytes->sa_family == AF_UNSPEC) {
         return connect_to(socket, 0, 0); /* This removes the peer. */
     }
-    error =
-        error != 0 ? error : socket_read_address(socket, bytes, size, &address);
+    error = socket_read_address(socket, bytes, size, &address);
     if (error != 0) {
         return error;
     }

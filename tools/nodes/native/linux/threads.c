@@ -229,7 +229,8 @@ void threads_run_only(struct thread *thread)
     int id = thread->id;
     do {
         resume(thread);
-    } while (threads_find(id) != NULL && thread->wait == RUNS &&
+        thread = threads_find(id); /* It may have ended. */
+    } while (thread != NULL && thread->wait == RUNS &&
              threads.interrupted != thread);
 }
 
