@@ -50,7 +50,7 @@ A baseline accepts the known causes of a test, and no others.
   $ twice='s/free_to = .*/free_to = true;/; s/yes && raft->voted_for == 0/yes/'
   $ toy "$twice"; check --update-baseline | last; identities
   Wrote b.json with 1 cause, 1 of them new.
-  PASSED: 45 runs; 1 known cause ended 24% of the runs
+  PASSED: 45 runs; 1 known cause ended 26% of the runs
   {'rule': 'one_vote', 'input': 'vote_request', 'function': 'take_ask', 'callers': 'tick_receive'} False
   $ toy "$twice; s/if (n > raft/if (n >= raft/"; check --stop-after 1 --json r.json | last
   FAILED: 1 cause in 1 run; * topics not reached (glob)
@@ -65,7 +65,7 @@ A baseline accepts the known causes of a test, and no others.
   Wrote b.json with 1 cause, 1 of them new.
   $ edit b.json "b['causes'][0]['note'] = 'mine'"; cp b.json good.json
   $ toy "$twice; s/take_ask/take_request/g"; check | last
-  PASSED: 45 runs; 1 known cause ended 24% of the runs
+  PASSED: 45 runs; 1 known cause ended 26% of the runs
   $ edit b.json "b['causes'][0]['run']['fingerprint'] = 16 * '1'"; check --stop-after 1 | unwrap | pick -o 'It counts as new.*the baseline|FAILED.* runs?'
   It counts as new: the baseline has such a failure in take_ask < tick_receive, but this one is in take_request < tick_receive. If that code was only renamed or moved, update the baseline
   FAILED: 1 cause in 1 run
