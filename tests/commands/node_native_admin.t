@@ -13,7 +13,7 @@ A black box of the native kit gets requests for snapshots, transfers and changes
   >     "workload": {"clients": 1, "rate": "10/s", "sessions": false, "operations": {"set": 1}}}' >script.json
   > }
   $ run() { raftsim run script.json --node mine.json "$@" 2>&1; }
-  $ story() { run --trace - | pick -o 'node . says that .*|restart: .*|request: .* rejected permanently|^AS EXPECTED|^FAILED: [a-z_]*'; }
+  $ story() { run --details --trace - | pick -o 'node . says that .*|restart: .*|request: .* rejected permanently|^AS EXPECTED|^FAILED: [a-z_]*'; }
   $ snapshot='"snapshot": {"request": "POST /snapshot"}'
   $ transfer='"transfer": {"request": "POST /transfer/{node}"}'
   $ members='"add": {"request": "POST /add/{node}", "refused": ["421 *"]}, "remove": {"request": "POST /remove/{node}", "refused": ["421 *"]}'

@@ -167,6 +167,13 @@ Only the timeline of the script and the expectations may make a pass longer. The
   an operator asks to promote node 4
   rejected: promote node 4
 
+## Expectations do not push out the leaders that follow the script's steps
+
+  $ echo '{"nodes": 5, "duration": "5s", "faults": [{"at": "1s", "crash": "leader", "for": "1s"}, {"at": "3s", "isolate": "leader"}],
+  >   "expect": {"answered_within": "9s", "elections_at_most": 9, "terms_at_most": 9, "commits_at_least": 1, "leader_within": "1s"}}' >s.json
+  $ raftsim run s.json | pick -o 'becomes leader|crashes|is isolated' | paste -sd,
+  becomes leader,crashes,becomes leader,is isolated,becomes leader
+
 ## A shortened timeline accounts for every leader
 
   $ raftsim run test/churn >out; pick 'more events' <out

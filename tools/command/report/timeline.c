@@ -19,7 +19,7 @@
 #define COLUMNS 80u
 
 /* This many lines are kept of the beginning, and as many of the end. The lines
- * of the script and the others are counted apart. */
+ * of each rank are counted apart. */
 #define KEPT_LINES SCREENFUL_ROWS
 
 /* Equal events of one instant share a line, if it is among the last so many. A
@@ -31,10 +31,19 @@
 
 #define MAX_SHOWN_BYTES 16u /* Of a key or a value. */
 
+/* If not all lines fit, those of an earlier rank are shown first. */
+enum rank {
+    RANK_SCRIPT, /* A step of the script, or its result. */
+    RANK_LEADER, /* The first leader, or the first after a step of the script.
+                  */
+    RANK_OTHER,
+    N_RANKS,
+};
+
 struct line {
     uint64_t time_us;
-    uint64_t number;      /* Its position among all lines of the run. */
-    bool is_scripted;     /* It is a step of the script, or its result. */
+    uint64_t number; /* Its position among all lines of the run. */
+    enum rank rank;
     bool is_of_leader;    /* It names a new leader. */
     const char *pattern;  /* Its row of `patterns`, or NULL. */
     struct sim_set nodes; /* The nodes of `pattern`. */
@@ -45,9 +54,10 @@ struct timeline {
     struct sim_listener listener;
     uint32_t n_nodes;
     uint64_t n_lines, n_leaders;
+    bool follows_script; /* The script has made a step since the last leader. */
     uint32_t scripted[MAX_SCRIPTED]; /* The clients with such a request. */
     size_t n_scripted;
-    struct line lines[4 * KEPT_LINES]; /* In their order. */
+    struct line lines[N_RANKS * 2 * KEPT_LINES]; /* In their order. */
     size_t n_kept;
 };
 
@@ -69,20 +79,20 @@ static const char *const patterns[] = {
     [SIM_WORLD_START_REFUSED] = "@ refuse[s|] to start from a corrupted disk",
 };
 
-static size_t count_kept(const struct timeline *timeline, bool is_scripted)
+static size_t count_kept(const struct timeline *timeline, enum rank rank)
 {
     size_t count = 0;
     for (size_t i = 0; i < timeline->n_kept; i++) {
-        count += timeline->lines[i].is_scripted == is_scripted;
+        count += timeline->lines[i].rank == rank;
     }
     return count;
 }
 
-/* Forgets the line of this kind that follows the first KEPT_LINES. */
-static void drop_middle_line(struct timeline *timeline, bool is_scripted)
+/* Forgets the line of this rank that follows the first KEPT_LINES. */
+static void drop_middle_line(struct timeline *timeline, enum rank rank)
 {
     struct line *line = timeline->lines;
-    for (size_t n = 0; line->is_scripted != is_scripted || n++ < KEPT_LINES;) {
+    for (size_t n = 0; line->rank != rank || n++ < KEPT_LINES;) {
         line++;
     }
     timeline->n_kept--;
@@ -92,22 +102,22 @@ static void drop_middle_line(struct timeline *timeline, bool is_scripted)
 }
 
 static struct line *add_line(struct timeline *timeline, uint64_t time_us,
-                             bool is_scripted, const char *text)
+                             enum rank rank, const char *text)
 {
-    if (count_kept(timeline, is_scripted) == 2 * (size_t)KEPT_LINES) {
-        drop_middle_line(timeline, is_scripted);
+    if (count_kept(timeline, rank) == 2 * (size_t)KEPT_LINES) {
+        drop_middle_line(timeline, rank);
     }
     struct line *line = &timeline->lines[timeline->n_kept++];
-    *line =
-        (struct line){time_us, timeline->n_lines++, .is_scripted = is_scripted};
+    *line = (struct line){time_us, timeline->n_lines++, .rank = rank};
     struct sim_text copy = sim_text_in(line->text, sizeof line->text);
     sim_text_put(&copy, text);
+    timeline->follows_script |= rank == RANK_SCRIPT;
     return line;
 }
 
 void timeline_add(struct timeline *timeline, uint64_t time_us, const char *text)
 {
-    add_line(timeline, time_us, false, text);
+    add_line(timeline, time_us, RANK_OTHER, text);
 }
 
 static bool is_of_script(const struct sim_action *origin)
@@ -116,12 +126,16 @@ static bool is_of_script(const struct sim_action *origin)
            strcmp(origin->list, "/faults") == 0;
 }
 
+static enum rank rank_of(const struct sim_world_event *event)
+{
+    return is_of_script(event->origin) ? RANK_SCRIPT : RANK_OTHER;
+}
+
 /* The events of one node always keep their order. */
 static void add_node_event(struct timeline *timeline, uint64_t time_us,
                            const struct sim_world_event *event)
 {
     const char *pattern = patterns[event->kind];
-    bool is_scripted = is_of_script(event->origin);
     for (size_t i = 1; i <= SHARED_LINES && i <= timeline->n_kept; i++) {
         struct line *line = &timeline->lines[timeline->n_kept - i];
         if (line->time_us != time_us || line->pattern == NULL ||
@@ -134,7 +148,7 @@ static void add_node_event(struct timeline *timeline, uint64_t time_us,
         }
     }
 
-    struct line *line = add_line(timeline, time_us, is_scripted, "");
+    struct line *line = add_line(timeline, time_us, rank_of(event), "");
     line->pattern = pattern;
     sim_set_add(&line->nodes, event->node);
 }
@@ -142,8 +156,12 @@ static void add_node_event(struct timeline *timeline, uint64_t time_us,
 static void add_leader(struct timeline *timeline, uint64_t time_us,
                        const char *text)
 {
+    enum rank rank = timeline->n_leaders == 0 || timeline->follows_script
+                         ? RANK_LEADER
+                         : RANK_OTHER;
+    add_line(timeline, time_us, rank, text)->is_of_leader = true;
     timeline->n_leaders++;
-    add_line(timeline, time_us, false, text)->is_of_leader = true;
+    timeline->follows_script = false;
 }
 
 static void on_leader(struct sim_listener *self, uint64_t time_us,
@@ -182,7 +200,7 @@ static void on_event(struct sim_listener *self, uint64_t time_us,
     }
 
     if (text.size > 0) {
-        add_line(timeline, time_us, is_of_script(event->origin), words);
+        add_line(timeline, time_us, rank_of(event), words);
     }
 }
 
@@ -271,9 +289,11 @@ static void on_client(struct sim_listener *self, uint64_t time_us,
     }
 
     if (action->begun != SIM_NO_OPERATION) {
-        add_line(timeline, time_us, true, describe_operation(action).text);
+        add_line(timeline, time_us, RANK_SCRIPT,
+                 describe_operation(action).text);
     } else if (action->ended != SIM_NO_OPERATION) {
-        add_line(timeline, time_us, true, describe_operation(action).text);
+        add_line(timeline, time_us, RANK_SCRIPT,
+                 describe_operation(action).text);
         timeline->scripted[at] = timeline->scripted[--timeline->n_scripted];
     }
 }
@@ -317,24 +337,25 @@ unsigned timeline_least_rows(const struct timeline *timeline)
 {
     /* The first line, the count of those left out, and the last line. */
     const uint64_t frame = 3;
-    uint64_t scripted = count_kept(timeline, true);
-    uint64_t rows = scripted > 0 ? scripted + frame - 1 : frame;
+    uint64_t needed =
+        count_kept(timeline, RANK_SCRIPT) + count_kept(timeline, RANK_LEADER);
+    uint64_t rows = needed > 0 ? needed + frame - 1 : frame;
     return (unsigned)sim_min(sim_min(rows, timeline->n_lines), SCREENFUL_ROWS);
 }
 
-/* Marks up to `count` lines of one kind, two thirds of them from the beginning
+/* Marks up to `count` lines of one rank, two thirds of them from the beginning
  * and the rest from the end. Returns how many it has marked. */
-static size_t choose(const struct timeline *timeline, bool is_scripted,
+static size_t choose(const struct timeline *timeline, enum rank rank,
                      size_t count, bool *is_shown)
 {
     size_t n_lines = timeline->n_kept - 1; /* The last is always shown. */
-    size_t n_of_kind = count_kept(timeline, is_scripted) -
-                       (timeline->lines[n_lines].is_scripted == is_scripted);
-    count = sim_min(count, n_of_kind);
+    size_t n_of_rank =
+        count_kept(timeline, rank) - (timeline->lines[n_lines].rank == rank);
+    count = sim_min(count, n_of_rank);
     size_t n_last = count / 3;
     for (size_t i = 0, k = 0; i < n_lines; i++) {
-        if (timeline->lines[i].is_scripted == is_scripted) {
-            is_shown[i] = k < count - n_last || k >= n_of_kind - n_last;
+        if (timeline->lines[i].rank == rank) {
+            is_shown[i] = k < count - n_last || k >= n_of_rank - n_last;
             k++;
         }
     }
@@ -363,8 +384,9 @@ void timeline_print(const struct timeline *timeline, unsigned max_rows,
     size_t last = timeline->n_kept - 1;
     bool is_shown[sizeof timeline->lines / sizeof *lines] = {false};
     size_t room = max_rows - (timeline->n_lines > max_rows ? 2 : 1);
-    room -= choose(timeline, true, room, is_shown);
-    choose(timeline, false, room, is_shown);
+    for (enum rank rank = RANK_SCRIPT; rank < N_RANKS; rank++) {
+        room -= choose(timeline, rank, room, is_shown);
+    }
     is_shown[last] = true;
 
     uint64_t n_lines = timeline->n_lines;

@@ -23,8 +23,8 @@ void timeline_add(struct timeline *timeline, uint64_t time_us,
 /* Returns how many rows the whole timeline would take. */
 uint64_t timeline_rows(const struct timeline *timeline);
 
-/* Returns the rows that it needs for the script's steps and their results, up
- * to SCREENFUL_ROWS, and for its first and last line. */
+/* Returns the rows that it needs for the script's steps, their results and the
+ * leaders after them, up to SCREENFUL_ROWS, and for its first and last line. */
 unsigned timeline_least_rows(const struct timeline *timeline);
 
 /* Prints at most `max_rows` lines of at most 80 columns, those of the script
