@@ -379,7 +379,12 @@ static void normalize_window(struct draft *draft, struct draft_value *fault)
 {
     struct draft_value *from = draft__member(fault, "from");
     if (draft__member(fault, "at") == NULL && is_time_bound(draft, from)) {
-        draft__rename(draft, from, "at");
+        if (draft__member(fault, "when") == NULL) {
+            draft__rename(draft, from, "at");
+        } else {
+            from->error = "a fault with \"when\" has no start time; it waits "
+                          "for its event once all faults above it have begun";
+        }
     }
 
     struct draft_value *until = draft__member(fault, "until");

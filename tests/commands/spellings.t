@@ -127,6 +127,11 @@ Other spellings in scenarios, and the advice for what is still refused.
   $ refused raftsim check $other --set network.loss=1
   raftsim: --set 'network.loss=1': 1 could mean "1%" or "100%", so write it as a percentage
 
+## A start time beside an event is refused in the user's words
+
+  $ says '{"faults": [{"when": {"leader_elected": "any"}, "from": "2s", "crash": "it"}]}'
+  49: /faults/0/from: a fault with "when" has no start time; it waits for its event once all faults above it have begun
+
 ## The nearest guesses with one meaning are accepted
 
   $ hash_of() { echo "$1" | raftsim run - --set duration=3s "${@:2}" --json | pick -o '"hash":"[^"]*"'; }
