@@ -23,12 +23,12 @@ Without -v, the verdict of `raftsim test` fits a terminal of 80 by 24.
   Passed         Elections, replication, partitions, crashes and * more topics (glob)
   Held           Election Safety, Leader Append-Only, Log Matching, Leader
                  Completeness, State Machine Safety and * more properties (glob)
-  Partly tested  Exactly Once and Linearizability held for the parts of your code
-                 that were tested
+  Partly tested  Exactly Once and Linearizability held, but raftsim did some of
+                 the node's work
   Not tested     Its reads, its answers to clients and its state machine
                  Snapshots, membership changes and * more features (not declared) (glob)
-                 * properties and * rules of the paper (needs state that is not (glob)
-                 shown)
+                 * properties and * rules of the paper (raftsim sees too little of (glob)
+                 the node)
                  2 rules about election timers (the node is driven by ticks)
   To test more   Give --runs * to try every kind of fault after every other (glob)
                  Declare the features that your Raft has ('raftsim help nodes')

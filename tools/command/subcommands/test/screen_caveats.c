@@ -348,7 +348,7 @@ static void print_node_gaps(const char **label,
     uint32_t n_by_ticks = scope_count_rules_off_by_ticks(scope);
     add_gap(&gaps, (int)(scope_count_rules_off(scope, false) - n_by_ticks),
             "rule of the paper", "rules of the paper");
-    print_gaps(label, &gaps, " (needs state that is not shown)", out);
+    print_gaps(label, &gaps, " (raftsim sees too little of the node)", out);
 
     add_gap(&gaps, (int)n_by_ticks, "rule about election timers",
             "rules about election timers");
