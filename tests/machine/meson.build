@@ -1,5 +1,7 @@
 what_is_installed = [raftsim_installed, sim_installed, sim_library, raft_installed,
   raft_library, manual_pages, has_native ? [native_kit, native_inside] : []]
+what_is_installed += [has_server ? raftkv : [], libraft.found() ? libraft_node : [],
+  etcd_missing == '' ? [etcd_library, etcd_node] : []]
 if can_compile_wasm
   what_is_installed += playground_page
 endif

@@ -31,3 +31,9 @@ __attribute__((constructor)) static void place_table(void)
         abort();
     }
 }
+
+/* LeakSanitizer reads all static memory when the process ends. */
+__attribute__((destructor)) static void unprotect_page(void)
+{
+    mprotect(pages[1], PAGE_BYTES, PROT_READ);
+}
