@@ -39,8 +39,8 @@ enum sim_remark_kind {
                             number, without proof of a leak */
     SIM_REMARK_OTHER_NODE, /* a restart or resume that selects anew, and so can
                               miss the node of an earlier crash or pause */
-    SIM_REMARK_SURVIVED, /* a failed check of /continue_after, or a rule that a
-                            waiver covers; `pointer` holds its name */
+    SIM_REMARK_SURVIVED,   /* a failed check of /continue_after; `pointer` holds
+                              its name */
     SIM_REMARK_LATE_CAMPAIGN, /* a majority that began no term in time */
     SIM_REMARK_UNCONFIRMED,   /* a shrunk scenario that may have missed the
                                  situation of its failure */
@@ -50,6 +50,8 @@ enum sim_remark_kind {
     /* These have SIM_REMARK_NEVER_FAILS: */
     SIM_REMARK_NOT_CHECKED, /* any other that the run has not checked */
     SIM_REMARK_ADAPTED,     /* a value that was changed for another Raft */
+    SIM_REMARK_COVERED, /* a rule that was broken in a run whose violation is
+                           waived; `pointer` holds its name */
     SIM_REMARK_KIND_COUNT
 };
 

@@ -82,8 +82,15 @@ What was asked for is evaluated, or the result names it. test_accounts.py draws 
   $ raftsim merge 1.json 2.json | pick -o '^(UNDECIDED|PASSED)'
   UNDECIDED
   [1]
-  $ for again in 1.json ''; do raftsim merge 1.json 2.json $again --json all.json >out; grep single_node_runs all.json; done | uniq | wc -l
-  1
+
+Reports that overlap in part give the same verdict, also when they are merged in two steps.
+
+  $ part() { raftsim sweep s.json --seeds $1 --node ./my.so --allow committed_on_quorum --json $2 >out 2>&1; }
+  $ part 1..30 a.json; part 21..50 b.json; raftsim merge a.json b.json --json both.json >out
+  [1]
+  $ raftsim merge both.json a.json | pick -o '^(UNDECIDED|PASSED)'
+  UNDECIDED
+  [1]
 
 A waiver names the rules that it covers, and a run that only_rule ends counts as cut short.
 
@@ -95,6 +102,11 @@ A waiver names the rules that it covers, and a run that only_rule ends counts as
   $ waive majority_elects --set nodes=5 --set only_rule=majority_elects | pick -o '^(UNDECIDED|PASSED|FAILED)'
   UNDECIDED
   [1]
+  $ raftsim sweep s.json --seeds 1..2 --node ./my.so --rules --against ./my.so --set nodes=5 --set only_rule=majority_elects --json old.json >out 2>&1
+  [1]
+  $ raftsim merge old.json | pick -o '^(UNDECIDED|PASSED|FAILED)'
+  UNDECIDED
+  [1]
 
 ## A waived violation within a window excuses only what was not yet due (all)
 
@@ -104,6 +116,12 @@ A waiver names the rules that it covers, and a run that only_rule ends counts as
   >   raftsim run s.json --node ./my.so --allow committed_on_quorum | pick -o '^(ALLOWED|FAILED)'
   > done | xargs
   FAILED FAILED FAILED ALLOWED ALLOWED ALLOWED
+  $ raftsim run s.json --set expect.leader_within=1ms --node ./my.so --allow committed_on_quorum | pick '^FAILED'
+  FAILED: an expectation was not met, and that is not waived (--node ./my.so)
+  [1]
+  $ raftsim sweep s.json --seeds 1..1 --set expect.leader_within=1ms --node ./my.so --allow committed_on_quorum 2>&1 | pick -o 'seed 1: [^:]*'
+  seed 1: /expect/leader_within
+  [1]
 
 ## Many seeds, -q and JUnit also name what was not checked
 

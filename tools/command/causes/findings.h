@@ -172,8 +172,9 @@ struct findings {
 struct topic_runs {
     struct sim_phrase name;
     uint64_t runs;
-    bool
-        has_rate; /* False for attacks, which repeat a few runs with changes. */
+    /* False for attacks, which repeat a few runs with changes. */
+    bool has_rate;
+    bool ends_at_rule; /* A broken rule ends its runs ("only_rule"). */
 };
 
 /* All topics of a test or a sweep, in the order of a finding's `runs`. */

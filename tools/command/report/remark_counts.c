@@ -248,14 +248,15 @@ uint64_t remark_counts_allowed(const struct remark_counts *counts)
     return runs;
 }
 
-uint64_t remark_counts_ended_by_waiver(const struct remark_counts *counts)
+uint64_t remark_counts_ended_by_waiver(const struct remark_counts *counts,
+                                       bool ends_at_rule)
 {
     uint64_t runs = 0;
     for (size_t i = 0; i < counts->count; i++) {
         const struct remark_count *item = &counts->items[i];
-        /* A run goes on after a broken rule or a missed expectation. */
-        bool goes_on = sim_rule_named(item->pointer) != NULL ||
-                       strcmp(item->pointer, "expectation") == 0;
+        bool goes_on =
+            (sim_rule_named(item->pointer) != NULL && !ends_at_rule) ||
+            strcmp(item->pointer, "expectation") == 0;
         runs += item->kind == SIM_REMARK_ALLOWED && !goes_on ? item->seeds : 0;
     }
     return runs;
@@ -324,6 +325,7 @@ static void print_caveat(const struct remark_count *item, uint64_t runs,
                 "%s: %s was not checked in %s, first with seed %" PRIu64 "\n",
                 path, item->pointer, count.text, item->first);
     } else if (item->kind == SIM_REMARK_SURVIVED ||
+               item->kind == SIM_REMARK_COVERED ||
                item->kind == SIM_REMARK_PILED_UP ||
                item->kind == SIM_REMARK_LATE_CAMPAIGN ||
                (item->kind == SIM_REMARK_OPTIONAL && is_in_all)) {

@@ -64,8 +64,10 @@ void remark_counts_print_briefly(const struct remark_counts *counts,
  * remark SIM_REMARK_ALLOWED, whose `pointer` names the check that failed. */
 uint64_t remark_counts_allowed(const struct remark_counts *counts);
 
-/* Returns how many of those ended at their failure. */
-uint64_t remark_counts_ended_by_waiver(const struct remark_counts *counts);
+/* Returns how many of those ended at their failure. A run goes on after a
+ * missed expectation, and after a broken rule unless it `ends_at_rule`. */
+uint64_t remark_counts_ended_by_waiver(const struct remark_counts *counts,
+                                       bool ends_at_rule);
 
 /* Returns the text of the remark that the node lacks what the scenario needs,
  * or NULL if there is none. */

@@ -330,6 +330,17 @@ static const char *limit_of(const struct sim_result *result)
                : NULL;
 }
 
+/* Returns the first expectation that a longer run would have missed too. */
+static const struct sim_unmet *first_miss(const struct sim_result *result)
+{
+    uint32_t i = 0;
+    while (i + 1 < result->n_unmet &&
+           result->unmet_kinds[i] == SIM_UNMET_CUT_SHORT) {
+        i++;
+    }
+    return &result->unmet[i];
+}
+
 void report_problem(const struct report *report, char text[REPORT_PROBLEM_SIZE])
 {
     const struct sim_result *result = &report->outcome->result;
@@ -359,6 +370,9 @@ void report_problem(const struct report *report, char text[REPORT_PROBLEM_SIZE])
         snprintf(text, room, "undecided, interrupted");
     } else if (report_fails_strict(report)) {
         snprintf(text, room, REPORT_TESTED_NOTHING);
+    } else if (report->fails_only_by_miss) {
+        const struct sim_unmet *miss = first_miss(result);
+        snprintf(text, room, "%s: %s", miss->pointer, miss->text);
     } else if (result->violated) {
         snprintf(text, room, "%s was violated in step %" PRIu64,
                  sim_property_name(result->violation.property),
@@ -430,7 +444,9 @@ void report_print_verdict(const struct report *report, FILE *out)
         break;
     case SIM_VERDICT_UNEXPECTED:
         terminal_print(out, TERMINAL_BAD, "FAILED");
-        if (result->violated) {
+        if (report->fails_only_by_miss) {
+            fputs(": an expectation was not met, and that is not waived", out);
+        } else if (result->violated) {
             fprintf(out, ": %s was violated",
                     sim_property_name(result->violation.property));
         } else if (result->rule != NULL) {

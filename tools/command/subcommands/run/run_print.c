@@ -38,6 +38,7 @@ static bool limits_claim(const struct report *report,
     }
     return remark_counts_prefix(remark->kind)[0] != '\0' ||
            remark->kind == SIM_REMARK_SURVIVED ||
+           remark->kind == SIM_REMARK_COVERED ||
            remark->kind == SIM_REMARK_OPTIONAL ||
            (report_lists_as_unchecked(report, remark->pointer) &&
             !report->outcome->result.violated);

@@ -212,19 +212,26 @@ static bool waive_if_allowed(const struct run *run, const struct report *report,
         return false;
     }
 
-    if (result->rule != NULL && report->scenario->only_rule != NULL) {
-        /* The rule's name alone would mean that the run went on. */
-        sim_remarks_add(remarks, SIM_REMARK_ALLOWED,
-                        sim_phrase("%s (only_rule)", result->rule).text,
-                        "ended the run, and is waived by --allow");
-    } else {
-        failure_remark_allowed(&failure, remarks);
-    }
+    failure_remark_allowed(&failure, remarks);
     for (uint32_t i = 0; result->violated && i < result->n_breaches; i++) {
-        sim_remarks_add(remarks, SIM_REMARK_SURVIVED, result->breaches[i].rule,
+        sim_remarks_add(remarks, SIM_REMARK_COVERED, result->breaches[i].rule,
                         "was broken in a run whose violation is waived");
     }
     return true;
+}
+
+/* Returns whether only a missed expectation keeps --allow from waiving the run.
+ */
+static bool fails_only_by_miss(const struct run *run,
+                               const struct report *report)
+{
+    struct failure failure;
+    failure_of(&failure, &report->outcome->result, report->differs);
+    failure.follows_miss = false;
+    return !report->is_allowed &&
+           (failure_is_allowed(&failure, &run->request.allow) ||
+            (failure.type == FAILURE_EXPECTATION &&
+             strvec_has(&run->request.allow, failure.rule)));
 }
 
 /* Returns the check that --keep-going goes on after, as a set; or 0. */
@@ -263,6 +270,7 @@ static void judge_run(struct run *run, struct one_run *one,
         other_rafts_unmet(text, one->options.simulation.node_type);
     remark_unmet_needs(report->unmet_needs, &one->remarks);
     report->is_allowed = waive_if_allowed(run, report, &one->remarks);
+    report->fails_only_by_miss = fails_only_by_miss(run, report);
     if (run->remarks != NULL && check_to_survive(run, report) == 0) {
         remark_counts_add_run(run->remarks, &one->remarks,
                               one->options.simulation.seed);

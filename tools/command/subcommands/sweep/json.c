@@ -53,6 +53,8 @@ const struct field sweep_report_fields[] = {
     {"baseline", FIELD_FLAG, REPORT_AT(has_baseline), FIELD_IF_SET,
      .mismatch =
          "only some of the sweeps had --baseline; give it to all shards"},
+    {"no_whole_run", FIELD_FLAG, REPORT_AT(has_no_whole_run), FIELD_IF_SET,
+     .merge = FIELD_ALL},
     {0},
 };
 
@@ -77,6 +79,8 @@ const struct field sweep_scenario_fields[] = {
      .mismatch = "the scenario file differs from that of the other reports: "},
     {"shrunk_with", FIELD_TEXT, SCENARIO_AT(shrunk_with), FIELD_IF_SET},
     {"lacks", FIELD_FEATURES, SCENARIO_AT(lacks), FIELD_IF_SET,
+     .merge = FIELD_ANY},
+    {"ends_at_rule", FIELD_FLAG, SCENARIO_AT(ends_at_rule), FIELD_IF_SET,
      .merge = FIELD_ANY},
     {0},
 };
@@ -238,9 +242,6 @@ char *sweep_report_json(const struct sweep_report *report)
     sim_json_close_list(&writer);
     if (sweep_has_reference(report)) {
         put_findings(&writer, report);
-    } else {
-        json_put_if_nonzero(&writer, "single_node_runs",
-                            report->findings.single_node_runs);
     }
     sim_json_put_text(&writer, "verdict",
                       decision_label(&report->decision, false).name);
@@ -473,8 +474,6 @@ static bool read_report(struct sweep_report *report, const cJSON *object)
             return false;
         }
     }
-    json_number(json_member(object, "single_node_runs"),
-                &report->findings.single_node_runs);
     return report->n_scenarios > 0 &&
            ((!report->has_baseline && json_member(object, "against") == NULL) ||
             read_findings(report, object));

@@ -5,7 +5,6 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
-#include "sim/base/numbers.h"
 #include "tools/command/causes/findings.h"
 #include "tools/command/causes/other_build.h"
 #include "tools/command/cli/terminal.h"
@@ -252,23 +251,16 @@ enum exit_code sweep_report_merge(struct sweep_report *report,
     sweep_corpus_join(&report->corpus, &other->corpus);
     field_rows_merge(sweep_report_fields, report, other);
     ranges_join(&report->seeds, &other->seeds);
-    /* The reports may have these runs of single nodes in common. */
-    uint64_t n_single = sim_min(report->findings.single_node_runs,
-                                other->findings.single_node_runs);
-    uint64_t n_all_shared = 0;
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
         struct sweep_scenario *scenario = &report->scenarios[i];
         field_rows_merge(sweep_scenario_fields, scenario, &other->scenarios[i]);
-        uint64_t n_shared = count_shared(scenario, &other->scenarios[i]);
-        n_all_shared += n_shared;
         remark_counts_join(&scenario->remarks, &other->scenarios[i].remarks,
-                           n_shared);
+                           count_shared(scenario, &other->scenarios[i]));
         ranges_join(&scenario->seeds_run, &other->scenarios[i].seeds_run);
         join_failures(scenario, &other->scenarios[i]);
         join_digests(scenario, &other->scenarios[i]);
     }
     findings_merge(&report->findings, &other->findings);
-    report->findings.single_node_runs -= sim_min(n_single, n_all_shared);
     join_shards(report, other);
     sweep_report_finalize(report);
     return EXIT_AS_EXPECTED;

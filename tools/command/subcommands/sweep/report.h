@@ -35,6 +35,7 @@ struct sweep_scenario {
      * `preempts` warn that its failure may not repeat; neither is in JSON. */
     uint32_t machine_version;
     bool preempts;               /* Whether the scenario preempts threads. */
+    bool ends_at_rule;           /* Whether it has the key "only_rule". */
     struct ranges seeds_run;     /* Seeds that were run. */
     uint32_t lacks;              /* Wanted SIM_FEATURE_ bits the node lacks. */
     struct failed_run *failures; /* Ordered by seed. */
@@ -64,6 +65,9 @@ struct sweep_report {
      * at once, and an example of each other finding that fails. */
     bool has_baseline;
     struct findings findings;
+    /* Each run ended at a waived failure, tested nothing, or had
+     * a single node. Unlike the counts, this stays exact if reports overlap. */
+    bool has_no_whole_run;
     /* If nothing could end the sweep early, its seeds times its scenarios, and
      * else 0. It is not in JSON, where each scenario has its missing seeds. */
     uint64_t runs_asked;
@@ -138,6 +142,9 @@ enum exit_code sweep_report_merge(struct sweep_report *report,
                                   struct sweep_report *other, const char *path);
 
 /* --- the verdict (verdict.c) ---------------------------------------------- */
+
+/* Returns `has_no_whole_run` for a report that is not merged. */
+bool sweep_lacks_whole_run(const struct sweep_report *report);
 
 /* Makes the decision, and sorts and groups the findings. With `strict`, an idle
  * scenario fails. `is_incomplete` prevents a pass. `baseline` may be NULL. */

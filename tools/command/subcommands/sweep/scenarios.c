@@ -43,6 +43,7 @@ static bool read_scenario(struct sweep *sweep, uint32_t i)
         scenario->machine_version = parsed->machine_version;
         scenario->preempts = parsed->preempts;
     }
+    scenario->ends_at_rule = parsed != NULL && parsed->only_rule != NULL;
     sweep->has_clusters |= parsed != NULL && may_have_cluster(parsed);
     sim_scenario_free(parsed);
     scenario->hash = sim_hash_of(text->bytes, text->size);

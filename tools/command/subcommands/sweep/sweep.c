@@ -415,13 +415,11 @@ bool sweep_judge(struct sweep *sweep)
     bool good = sweep_apply_baseline(baseline, &sweep->report, is_cut_short);
     sweep->report.error_code =
         driver_exit_code(good ? sweep->end : DRIVER_GIVEN_UP);
-    /* The count matters only if an excuse can end the runs of larger clusters.
-     */
-    bool has_excuses =
-        request->allow.count > 0 || sweep_has_reference(&sweep->report);
-    if (!sweep->has_clusters || !has_excuses) {
+    if (!sweep->has_clusters) {
+        /* Single nodes are all that the sweep is meant to test. */
         sweep->report.findings.single_node_runs = 0;
     }
+    sweep->report.has_no_whole_run = sweep_lacks_whole_run(&sweep->report);
     if (!is_cut_short && sweep->options.plan.time_us == 0 &&
         sweep->options.plan.shards <= 1) {
         sweep->report.runs_asked =

@@ -41,10 +41,22 @@ static struct run_account account_of(const struct sweep_report *report)
         if (remark_counts_unmet_need(&scenario->remarks) != NULL) {
             account.untested += ranges_size(&scenario->seeds_run);
         } else {
-            account.waived += remark_counts_ended_by_waiver(&scenario->remarks);
+            account.waived += remark_counts_ended_by_waiver(
+                &scenario->remarks, scenario->ends_at_rule);
         }
     }
+    if (report->has_no_whole_run && account.waived > 0) {
+        account.waived = sweep_report_runs(report) - account.untested;
+    }
     return account;
+}
+
+bool sweep_lacks_whole_run(const struct sweep_report *report)
+{
+    const struct run_account account = account_of(report);
+    return account.waived + account.untested +
+               report->findings.single_node_runs >=
+           sweep_report_runs(report);
 }
 
 void sweep_decide(struct sweep_report *report, const struct baseline *baseline,
