@@ -132,6 +132,10 @@ Such a run is counted, so that a test can mention it.
 
   $ raftsim run behind.json --json --brief | pick -o '"with_lagging_majority":true'
   "with_lagging_majority":true
+  $ raftsim test --node ../build/tests/tick.so --runs required --json r.json >out 2>&1
+  $ sed -i 's/"floor":[1-9]/"with_lagging_majority":2,&/' r.json
+  $ raftsim merge r.json | unwrap | pick -o 'in 2 runs, a connected majority committed nothing'
+  in 2 runs, a connected majority committed nothing
 
 A majority that elects no leader has no such excuse.
 

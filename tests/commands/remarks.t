@@ -17,7 +17,7 @@ those of one with this script. The exit code is that of --strict.
   /faults/0: the step "resume" had no effect: no node that it selected was paused
   [1]
   $ steps '{"at": "1s", "restart": "crashed"}'
-  /faults/0: the step "restart" had no effect: no node that it selected could start
+  /faults/0: the step "restart" had no effect: no node that it selected could start; to restart all running nodes, use "crash" with "for"
   [1]
   $ steps '{"at": "1s", "heal": "all"}'
   /faults/0: the step "heal" had no effect: nothing was broken

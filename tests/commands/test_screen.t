@@ -23,8 +23,8 @@ Without -v, the verdict of `raftsim test` fits a terminal of 80 by 24.
   Passed         Elections, replication, partitions, crashes and * more topics (glob)
   Held           Election Safety, Leader Append-Only, Log Matching, Leader
                  Completeness, State Machine Safety and * more properties (glob)
-  Partly tested  Exactly Once and Linearizability held, but raftsim did some of
-                 the node's work
+  Partly tested  Exactly Once and Linearizability held, but could only be checked
+                 in part
   Not tested     Its reads, its answers to clients and its state machine
                  Snapshots, membership changes and * more features (not declared) (glob)
                  * properties and * rules of the paper (raftsim sees too little of (glob)

@@ -108,6 +108,14 @@ A waiver names the rules that it covers, and a run that only_rule ends counts as
   UNDECIDED
   [1]
 
+A run that breaks a rule and misses an expectation needs both waivers.
+
+  $ both() { raftsim run s.json --node ./my.so --rules --set nodes=5 --set expect.leader_within=1ms "$@" | pick -o '^(ALLOWED|FAILED: [^,(]*[a-z])'; }
+  $ both --allow majority_elects; both --allow expectation; both --allow majority_elects --allow expectation
+  FAILED: an expectation was not met
+  FAILED: the rule majority_elects was broken
+  ALLOWED
+
 ## A waived violation within a window excuses only what was not yet due (all)
 
   $ build 's/is_majority(raft, copies)/index > 40 || &/'

@@ -54,11 +54,13 @@ static void print_example(const struct example *example, FILE *out)
     free(json);
 }
 
-void examples_print_table(bool only_common, FILE *out)
+void examples_print_table(enum example_table table, FILE *out)
 {
     fputs("| what happens | JSON |\n|---|---|\n", out);
     for (const struct example *row = example_rows; row->path != NULL; row++) {
-        if (row->is_common || !only_common) {
+        enum example_table own =
+            row->json[0] == '{' ? EXAMPLES_COMMON_FAULTS : EXAMPLES_COMMON_KEYS;
+        if (table == EXAMPLES_ALL || (row->is_common && table == own)) {
             char *json = json_of(row);
             fprintf(out, "| %s | `%s` |\n", row->caption, json);
             free(json);

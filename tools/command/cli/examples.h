@@ -30,7 +30,13 @@ void examples_print_for_problems(const struct sim_scenario_problems *problems,
 /* Prints the example of the key at `path`, or else one that uses it, if any. */
 void example_print_for_key(const char *path, FILE *out);
 
+enum example_table {
+    EXAMPLES_ALL,
+    EXAMPLES_COMMON_FAULTS, /* The README's items of "faults". */
+    EXAMPLES_COMMON_KEYS,   /* The README's top-level keys. */
+};
+
 /* Prints the examples as a Markdown table. */
-void examples_print_table(bool only_common, FILE *out);
+void examples_print_table(enum example_table table, FILE *out);
 
 #endif

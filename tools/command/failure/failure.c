@@ -186,8 +186,10 @@ bool failure_is_allowed(const struct failure *failure,
         return strvec_has(names, failure->what);
     }
     if (failure->type == FAILURE_EXPECTATION) {
-        return strvec_has(names, failure->rule) && failure->n_unmet == 1 &&
-               failure->unmet[0].demand == DEMAND_RULES;
+        bool is_alone =
+            failure->n_unmet == 1 && failure->unmet[0].demand == DEMAND_RULES;
+        return strvec_has(names, failure->rule) &&
+               (is_alone || strvec_has(names, "expectation"));
     }
     /* To waive a stall is to accept that nothing happens in time. */
     if (failure->follows_miss && !failure_is_stall(failure) &&

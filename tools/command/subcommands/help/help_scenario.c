@@ -157,10 +157,16 @@ static bool print_table(const char *name, FILE *out)
         spellings_print(NULL, out);
         return true;
     }
-    bool only_common = strcmp(name, "common-faults") == 0;
-    if (only_common || strcmp(name, "examples") == 0) {
-        examples_print_table(only_common, out);
-        return true;
+    static const char *const examples[] = {
+        [EXAMPLES_ALL] = "examples",
+        [EXAMPLES_COMMON_FAULTS] = "common-faults",
+        [EXAMPLES_COMMON_KEYS] = "common-keys",
+    };
+    for (size_t i = 0; i < sizeof examples / sizeof *examples; i++) {
+        if (strcmp(name, examples[i]) == 0) {
+            examples_print_table((enum example_table)i, out);
+            return true;
+        }
     }
     if (strcmp(name, "values") == 0) {
         key_rows_print(value_syntax, "value | written as", NULL, out);
@@ -176,7 +182,7 @@ static bool print_table(const char *name, FILE *out)
     for (size_t i = 0; i < N_TABLES; i++) {
         fprintf(stderr, " %s", tables[i].name);
     }
-    fputs(" examples common-faults spellings\n", stderr);
+    fputs(" examples common-faults common-keys spellings\n", stderr);
     return false;
 }
 

@@ -45,7 +45,7 @@ void test_print_held_properties(const struct test_verdict *verdict, FILE *out)
 
     add_names(&text, verdict, TEST_HELD_PARTLY);
     if (text.size > 0) {
-        sim_text_put(&text, " held, but raftsim did some of the node's work");
+        sim_text_put(&text, " held, but could only be checked in part");
     }
     test_print_row(&(const char *){"Partly tested"}, &text, out);
 }
