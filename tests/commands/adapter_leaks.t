@@ -92,6 +92,16 @@ Memory that an adapter with ASan leaves after destroy(). `build CODE` runs the c
   $ build 'void **a = malloc(8), **b = malloc(8); *a = b; *b = a;'; sites
   "site":"LeakSanitizer: leak in extra@x.c:5"
 
+## The search does not depend on where a thread-local variable lies (all)
+
+The variable is allocated at its first use, here 16 bytes after the start of a page.
+
+  $ aligned='static int once; static __thread void *own;\nwhile (!once) { char *p = malloc(8); once = (long)(p + 32) % 4096 == 16; free(p); }\nown = realloc(own, 9);'
+  $ build "$aligned"; strictly run s.json | tail -n 1
+  AS EXPECTED (--node ./l.so)
+  $ build "$aligned"'\nvoid *lost = malloc(8);'; sites
+  "site":"LeakSanitizer: leak in extra@x.c:8"
+
 ## A leak does not hide a violation (all)
 
   $ sed -i '/raft->voted_for == 0 ||/d' my_raft.c; build 'void *lost = malloc(8);'

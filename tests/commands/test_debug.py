@@ -210,7 +210,7 @@ class Gdb(Folder):
 
     def debug(self, *words):
         # LeakSanitizer cannot run in a process that is being traced.
-        options = os.environ.get("ASAN_OPTIONS", "")
+        options = self.environment.get("ASAN_OPTIONS", "")
         self.environment["ASAN_OPTIONS"] = f"{options}:detect_leaks=0"
         return super().debug(*words)
 
@@ -247,6 +247,9 @@ class Gdb(Folder):
         for statement in ("raft->voted_for = i < 2 ? raft->voted_for : candidate;",
                           "raft->voted_for += candidate / (2 - i) / 9;"):
             self.setUp()
+            # The planted division is not a finding of the sanitizers' stage.
+            options = os.environ.get("ASAN_OPTIONS", "")
+            self.environment["ASAN_OPTIONS"] = f"{options}:handle_sigfpe=0"
             self.build_example("raft->voted_for = candidate;",
                                f"for (int i = 0; i < 4; i++)\n{statement}")
             gdb = self.debug()

@@ -31,8 +31,12 @@
     "halt_on_error=1:abort_on_error=1:symbolize=0:color=never:handle_segv=0:"  \
     "handle_sigbus=0:handle_sigfpe=0:use_sigaltstack=0"
 
-/* A leak that shows when a worker ends belongs to no run. */
-#define ASAN_OPTIONS OPTIONS ":leak_check_at_exit=0:print_legend=0"
+/* A leak that shows when a worker ends belongs to no run. The interceptor of
+ * __tls_get_addr() misreads a library's thread-local block that lies 16 bytes
+ * into a page, and the search for leaks then crashes. The search reads such
+ * blocks anyway, because the dynamic linker has allocated them. */
+#define ASAN_OPTIONS                                                           \
+    OPTIONS ":leak_check_at_exit=0:print_legend=0:intercept_tls_get_addr=0"
 
 #define MAX_NAMES_BYTES ((size_t)64 << 20)
 
