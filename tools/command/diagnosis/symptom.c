@@ -106,6 +106,13 @@ void diagnosis__qualify_statement(struct diagnosis *diagnosis,
     }
     name_old_acks(diagnosis, "Before", &blame->acks_before_term);
     name_old_acks(diagnosis, "While", &blame->acks_in_term);
+    if (blame->acks_before_term.last_step > 0 &&
+        blame->acks_in_term.last_step > 0) {
+        add_sentence(
+            diagnosis,
+            sim_format("Check that a new leader resets its match indexes, and "
+                       "that it ignores replies of older terms"));
+    }
     if (blame->acks_in_term.last_step > 0 && statement->location.n_frames > 1) {
         diagnosis__read_source(&diagnosis->memory,
                                &statement->location.frames[1], LINES_OF_HANDLER,
