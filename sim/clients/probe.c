@@ -51,6 +51,18 @@ void sim_clients_probe_once(struct sim_clients *clients, uint64_t now_us,
     ask(clients, now_us, request, node, action);
 }
 
+void sim_clients_probe_redirect(struct sim_clients *clients, uint64_t now_us,
+                                uint32_t node, struct sim_client_action *action)
+{
+    struct client *probe = probe_of(clients);
+    clients__no_action(clients, clients->workload.clients, action);
+    if (probe->phase == CLIENT_ASKING && probe->node != node) {
+        probe->node = node;
+        probe->hinted = false;
+        clients__ask_again(clients, probe, now_us, action);
+    }
+}
+
 bool sim_clients_probe_was_refused(const struct sim_clients *clients)
 {
     return probe_of(clients)->was_refused;

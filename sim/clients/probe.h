@@ -1,9 +1,12 @@
-/* Requests that the probe sends to one node, without a retry. The probe is the
+/* Requests that the probe sends to a chosen node. The probe is the
  * simulator's own client, which tests for progress. */
 #ifndef SIM_CLIENTS_PROBE_H
 #define SIM_CLIENTS_PROBE_H
 
 #include "sim/clients/clients.h"
+
+/* The probe's wait before it asks another server. Late answers still count. */
+#define SIM_PROBE_TIMEOUT_US UINT64_C(500000)
 
 /* Sends the probe's request to `node`; `action` gets what the caller has to do.
  * From now on the probe never times out, and any answer ends a request. */
@@ -13,5 +16,11 @@ void sim_clients_probe_once(struct sim_clients *clients, uint64_t now_us,
 
 /* Returns whether the last request of sim_clients_probe_once() was refused. */
 bool sim_clients_probe_was_refused(const struct sim_clients *clients);
+
+/* If the probe waits for another node's answer, it asks `node` at once.
+ * `action` gets what the caller has to do. */
+void sim_clients_probe_redirect(struct sim_clients *clients, uint64_t now_us,
+                                uint32_t node,
+                                struct sim_client_action *action);
 
 #endif

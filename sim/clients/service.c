@@ -17,6 +17,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "sim/clients/internal.h"
+#include "sim/clients/probe.h"
 #include "sim/model/kv.h"
 #include "sim/random/prng.h"
 
@@ -230,7 +231,7 @@ bool sim_clients_read_back(struct sim_clients *clients, uint64_t now_us,
 {
     clients->workload.stop_us = sim_min(clients->workload.stop_us, now_us);
     /* The new client takes this timeout. */
-    clients->workload.timeout_us = PROBE_TIMEOUT_US;
+    clients->workload.timeout_us = SIM_PROBE_TIMEOUT_US;
     struct sim_client_order request = {.operation = SIM_OPERATION_READ,
                                        .name = READER};
     return sim_clients_read_next(clients, now_us, request, key, action);

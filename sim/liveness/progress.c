@@ -4,8 +4,10 @@
 
 #include "sim/base/event_queue.h"
 #include "sim/base/numbers.h"
+#include "sim/base/versions.h"
 #include "sim/check/checker.h"
 #include "sim/clients/clients.h"
+#include "sim/clients/probe.h"
 #include "sim/liveness/progress_internal.h"
 #include "sim/trace/records.h"
 #include "sim/world/client_programs.h"
@@ -62,6 +64,7 @@ static void begin_wait(struct sim_progress *progress, bool holds_probe)
     progress->is_late = false;
     progress->wait_id++;
     progress->committed = false;
+    progress->seen_elections = cluster->counts.elections;
     progress->queued_behind = sim_backlog_mark(cluster);
     sim_cluster_forget_exits(cluster);
     uint64_t deadline_us =
@@ -197,6 +200,27 @@ void sim_progress_end(struct sim_progress *progress)
     progress->is_last_due = !progress->waits;
 }
 
+/* A former leader need not answer. In a short wait, the probe therefore asks a
+ * new leader at once, because its own timeout would use up the wait. */
+static void follow_new_leader(struct sim_progress *progress)
+{
+    struct sim_cluster *cluster = progress->cluster;
+    bool is_short =
+        cluster->scenario->expect.progress_within_us < 2 * SIM_PROBE_TIMEOUT_US;
+    if (!is_short || progress->committed || progress->holds_probe ||
+        cluster->counts.elections == progress->seen_elections ||
+        cluster->leader == SIM_NONE ||
+        !sim_version_has(cluster->version, SIM_SINCE_PROBE_FOLLOWS)) {
+        return;
+    }
+
+    struct sim_client_action action;
+    progress->seen_elections = cluster->counts.elections;
+    sim_clients_probe_redirect(progress->clients, cluster->now_us,
+                               cluster->leader, &action);
+    sim_cluster_carry_out(cluster, &action);
+}
+
 void sim_progress_look(struct sim_progress *progress, bool fault_ended)
 {
     if (progress->cluster->scenario->expect.progress_within_us ==
@@ -231,6 +255,7 @@ void sim_progress_look(struct sim_progress *progress, bool fault_ended)
         begin_wait(progress, false);
     }
     if (progress->waits) {
+        follow_new_leader(progress);
         if (progress->cluster->now_us >= progress->next_look_us) {
             progress__look_at_time(progress);
         }

@@ -48,7 +48,7 @@ struct sim_progress {
     struct sim_settling settling;
     uint64_t reached_us;     /* When a wait last succeeded, or 0. */
     uint64_t needs_index;    /* The index that every member has to apply. */
-    uint64_t seen_elections; /* Election count when `committed` was set. */
+    uint64_t seen_elections; /* Election count; fixed once `committed`. */
     /* Count of retries, at most 10. A wait is retried if a member still lags at
      * the deadline under a new leader, which may need a command to commit. */
     uint32_t repeats;

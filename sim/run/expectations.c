@@ -139,8 +139,11 @@ static void add_progress(struct sim_text *text,
                  progress->n_reached > 1 ? "at most " : "",
                  sim_seconds_cut(progress->longest_us, 3).text);
     if (progress->broken_us > 0) {
-        sim_text_add(text, "; the %s with faults do not count",
-                     sim_seconds_cut(progress->broken_us, 3).text);
+        sim_text_add(text, "; the %s with faults %sdo not count",
+                     sim_seconds_cut(progress->broken_us, 3).text,
+                     simulation->scenario->n_nemeses > 0
+                         ? "or before the nemeses ended "
+                         : "");
     }
 }
 

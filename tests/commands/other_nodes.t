@@ -51,7 +51,7 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
   ALLOWED: lease_excludes_leaders is waived by --allow (raftsim's built-in Raft)
   $ sed -i 's/"commits_at_least": 0/"commits_at_least": 100000/' rule.json
   $ raftsim run rule.json --rules --allow lease_excludes_leaders | pick ^FAILED
-  FAILED: the rule lease_excludes_leaders was broken (raftsim's built-in Raft)
+  FAILED: an expectation was not met, and that is not waived (raftsim's built-in Raft)
   [1]
 
 ## --allow waives a death

@@ -235,6 +235,25 @@ The restart of all nodes finds the learner's disk corrupted. Before, each burst 
   $ raftsim run corrupt.json --seeds 1..5 | pick -o '^[0-9]+ of 5 runs as expected'
   5 of 5 runs as expected
 
+## A short wait for progress does not depend on the answer of a leader that has left
+
+  $ echo '{"nodes": 4, "duration": "3s", "faults": [{"at": "0s", "expire_timer": 1}, {"at": "1s", "remove": "leader"}],
+  >   "expect": {"progress_within": "400ms"}}' >s.json
+  $ for clients in 0 2; do raftsim run s.json --set workload.clients=$clients | tail -n 1; done
+  AS EXPECTED (raftsim's built-in Raft)
+  AS EXPECTED (raftsim's built-in Raft)
+  $ raftsim run s.json --set machine_version=8 | pick -o 'violated at [0-9.]*'
+  violated at 1.400000
+  [1]
+
+A cluster that is too slow without its first leader still fails.
+
+  $ echo '{"nodes": 2, "duration": "3s", "workload": {"clients": 0}, "raft": {"election_timeout": "1s..2s"},
+  >   "faults": [{"at": "0s", "expire_timer": 1}, {"at": "1s", "restart": 1}], "expect": {"progress_within": "400ms"}}' >s.json
+  $ raftsim run s.json | pick -o 'violated at [0-9.]*'
+  violated at 1.400000
+  [1]
+
 ## Without a wait for progress, nothing is demanded
 
   $ scenario '"duration": "10ms", "faults": [{"at": "0s", "crash": "leader", "optional": true}],

@@ -12,6 +12,11 @@ What was asked for is evaluated, or the result names it. test_accounts.py draws 
   the 0.600 s with faults do not count
   AS EXPECTED
 
+## The time before a nemesis ends is not called time with faults
+
+  $ scenario '"nemeses": [{"every": "700ms", "pause": 1, "for": "1ms"}]' | raftsim run - | unwrap | pick -o 'with faults [a-z ]* count'
+  with faults or before the nemeses ended do not count
+
 ## An expectation that --portable drops is named, and fails --strict
 
   $ scenario '"expect": {"elections_at_most": 0}' >s.json
@@ -129,6 +134,15 @@ A run that breaks a rule and misses an expectation needs both waivers.
   [1]
   $ raftsim sweep s.json --seeds 1..1 --set expect.leader_within=1ms --node ./my.so --allow committed_on_quorum 2>&1 | pick -o 'seed 1: [^:]*'
   seed 1: /expect/leader_within
+  [1]
+
+## A short wait for progress gives a new leader that commits nothing no more time (all)
+
+  $ echo '{"nodes": 3, "duration": "3s", "workload": {"clients": 0}, "expect": {"progress_within": "400ms"},
+  >   "faults": [{"at": "0s", "expire_timer": 1}, {"at": "1s", "expire_timer": 2}]}' >s.json
+  $ build 's/is_majority(raft, copies)/raft->term < 2 \&\& &/'
+  $ raftsim run s.json --node ./my.so | pick -o 'violated at [0-9.]*'
+  violated at 1.400000
   [1]
 
 ## Many seeds, -q and JUnit also name what was not checked

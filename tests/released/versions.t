@@ -1,5 +1,5 @@
 Each row of sim/base/versions.def names a stored failure that needs the earlier behaviour. e927cb26
-wrote the one of version 8. ad474e2a wrote the others in versions/, and imitated the version that their scenario names.
+wrote those of version 8. ad474e2a wrote the others in versions/, and imitated the version that their scenario names.
 
   $ released=../tests/released
   $ rows() { sed -n 's/^CHANGE(\(.*\))$/\1/p' ../tools/../sim/base/versions.def | tr -d '",'; }
@@ -13,6 +13,7 @@ wrote the one of version 8. ad474e2a wrote the others in versions/, and imitated
   >   read -r _ since _ stored < <(rows | grep "^$1 ")
   >   repeats $released/$stored "$2" || echo "$1: $stored does not repeat"
   >   sed -E "s/(\"machine_version\": *)[0-9]+/\1$since/" $released/$stored >newer.json
+  >   grep -q machine_version newer.json || sed -i "1s/^{/{\"machine_version\": $since,/" newer.json
   >   ! repeats newer.json "$2" && [ -s result ] || echo "$1: $stored does not need it"
   > }
 
@@ -48,6 +49,13 @@ replay_outdated.t tests what raftsim says about those.
 
   $ shows='"end":"same"'
   $ cp $released/failing.sh .; needs PROGRAM_CHECKS 'sh failing.sh exit'
+
+## The probe used to wait for a leader that had left
+
+  $ needs PROBE_FOLLOWS builtin
+  $ raftsim shrink $released/versions/probe-8.json --runs 5 --output small.json >/dev/null 2>&1
+  $ pick -c '"machine_version"' <small.json
+  1
 
 ## A partial partition used to heal at once (all)
 

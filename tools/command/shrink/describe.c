@@ -326,9 +326,10 @@ static void put_version(cJSON *scenario, const struct sim_node_type *type)
         .shrunk_with = cJSON_GetStringValue(get(scenario, "shrunk_with")),
         .machine_version = (uint32_t)given};
     uint32_t version = sim_version_to_record(&keys, type);
-    /* Which faults stay depends on the version for every kind of node. */
-    if (version == 0 &&
-        cJSON_IsTrue(get(get(scenario, "expect"), "despite_faults"))) {
+    /* These expectations depend on the version for every kind of node. */
+    const cJSON *expect = get(scenario, "expect");
+    if (version == 0 && (cJSON_IsTrue(get(expect, "despite_faults")) ||
+                         get(expect, "progress_within") != NULL)) {
         version = keys.machine_version;
     }
 
