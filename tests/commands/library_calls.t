@@ -70,7 +70,7 @@ Saves, sends and allocations that fail, through sim/library.h.
   STALLS: The majority stalls while a minority is faulty
   [1]
   $ build 's/if (memory != NULL && size > 0)/if (size > 0)/'
-  $ headline
+  $ ASAN_OPTIONS=$ASAN_OPTIONS:handle_segv=0 headline
   BROKEN: Node N uses a null pointer in copy
   [3]
 
@@ -251,7 +251,7 @@ This one lets raftsim hold back its messages all the same.
 
 ## An error path that frees twice gets the advice to use ASan (all)
 
-  $ build 's/free((void \*)entry.data);/& &/' -w
+  $ unless_sanitized; build 's/free((void \*)entry.data);/& &/' -w
   $ play test/failed-saves | unwrap | pick -o 'The heap is damaged, so this may only be where the harm shows'
   The heap is damaged, so this may only be where the harm shows
   [3]

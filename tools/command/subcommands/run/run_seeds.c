@@ -375,6 +375,7 @@ static enum exit_code run_batch(const struct run *options, char *request)
     enum exit_code code = run_seeds(&run, (const char *[]){file}, 1);
     duplicates_clear(&run.duplicates);
     free(run.origin_warnings.bytes);
+    strvec_free(&run.guesses);
     strvec_free(&run.paths);
     strvec_free(&run.operands);
     return run.state->io_failed ? EXIT_BAD_INPUT : code;
