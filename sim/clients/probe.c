@@ -56,7 +56,7 @@ void sim_clients_probe_redirect(struct sim_clients *clients, uint64_t now_us,
 {
     struct client *probe = probe_of(clients);
     clients__no_action(clients, clients->workload.clients, action);
-    if (probe->phase == CLIENT_ASKING && probe->node != node) {
+    if (clients__is_open(probe)) {
         probe->node = node;
         probe->hinted = false;
         clients__ask_again(clients, probe, now_us, action);

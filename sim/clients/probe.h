@@ -3,6 +3,8 @@
 #ifndef SIM_CLIENTS_PROBE_H
 #define SIM_CLIENTS_PROBE_H
 
+#include <stdint.h>
+
 #include "sim/clients/clients.h"
 
 /* The probe's wait before it asks another server. Late answers still count. */
@@ -17,7 +19,7 @@ void sim_clients_probe_once(struct sim_clients *clients, uint64_t now_us,
 /* Returns whether the last request of sim_clients_probe_once() was refused. */
 bool sim_clients_probe_was_refused(const struct sim_clients *clients);
 
-/* If the probe waits for another node's answer, it asks `node` at once.
+/* If the probe has no answer yet, it asks `node` at once.
  * `action` gets what the caller has to do. */
 void sim_clients_probe_redirect(struct sim_clients *clients, uint64_t now_us,
                                 uint32_t node,

@@ -134,7 +134,7 @@ static void add_progress(struct sim_text *text,
                          const struct sim_simulation *simulation)
 {
     const struct sim_progress *progress = &simulation->progress;
-    sim_text_add(text, "%s for a commit took %s%s",
+    sim_text_add(text, "%s for a test write took %s%s",
                  sim_count(progress->n_reached, "wait").text,
                  progress->n_reached > 1 ? "at most " : "",
                  sim_seconds_cut(progress->longest_us, 3).text);

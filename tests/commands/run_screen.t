@@ -94,8 +94,8 @@ Only the timeline of the script and the expectations may make a pass longer. The
     hash                  4eb669cd8301bf57
     The same seed gives this run and this hash. --details prints more.
   Expectations:
-    progress_within 10s: 3 waits for a commit took at most 0.282 s; the 0.500 s
-      with faults do not count
+    progress_within 10s: 3 waits for a test write took at most 0.282 s; the
+      0.500 s with faults do not count
   
   AS EXPECTED (raftsim's built-in Raft)
   $ raftsim run s.json --double-check 1 | grep -v 'double check' | diff - out
@@ -233,7 +233,7 @@ The name is not used if it would mean a file of the user's.
   >   {"at": "1s", "propose": {"to": 1, "key": "k", "value": "a value that is long"}},
   >   {"at": "3s", "read": {"to": "leader", "key": "k", "client": 1}},
   >   {"at": "4s", "read": {"to": "leader", "key": "other"}}]}' >s.json
-  $ raftsim run s.json | pick 'write|read'
+  $ raftsim run s.json | pick '^[0-9].* (write|read)'
   1.000 s a client asks node 1 to write k = a value that is ...
   1.512 s node 3 confirms the write k = a value that is ...
   3.000 s a client asks node 3 to read k

@@ -246,6 +246,11 @@ The restart of all nodes finds the learner's disk corrupted. Before, each burst 
   violated at 1.400000
   [1]
 
+The probe also asks a new leader during its pause after a refusal.
+
+  $ scenario '"workload": {"clients": 0}, "expect": {"progress_within": "250ms"}' | raftsim run - | tail -n 1
+  AS EXPECTED (raftsim's built-in Raft)
+
 A cluster that is too slow without its first leader still fails.
 
   $ echo '{"nodes": 2, "duration": "3s", "workload": {"clients": 0}, "raft": {"election_timeout": "1s..2s"},
