@@ -79,8 +79,10 @@ With 0.22, node 3 has a snapshot due when one message brings it a change of memb
 
 ## The shipped baseline keeps the test of 0.15 green, although its runs go on after known breaches (all)
 
+A sanitizer would report the library's double free of libraft/dies/failed-writes.
+
   $ pkg-config --modversion raft | grep -q '^0\.15' || exit 80
-  $ slow
+  $ unless_sanitized
   $ check() { raftsim test --node libraft --runs required --no-shrink -q --json r.json "$@" >out; }
   $ check --baseline ../tools/ci/baselines/libraft-0.15.json; pick -o '^PASSED' <out
   PASSED

@@ -49,8 +49,10 @@ void libraft_log_apply(struct libraft *self, uint64_t until)
         sim_answers_apply(&self->answers, entry);
         free((void *)entry->data);
     }
-    self->n_tail -= n;
-    memmove(self->tail, self->tail + n, self->n_tail * sizeof *self->tail);
+    if (n > 0) {
+        self->n_tail -= n;
+        memmove(self->tail, self->tail + n, self->n_tail * sizeof *self->tail);
+    }
 }
 
 uint64_t libraft_log_term(const struct libraft *self, uint64_t index)
