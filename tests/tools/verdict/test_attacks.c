@@ -8,7 +8,7 @@
 #include "tools/command/verdict/attacks.h"
 
 static const char attack[] =
-    "{\"description\": \"A.\", \"duration\": \"2s\", \"faults\": ["
+    "{\"description\": \"Node 1, node 2.\", \"duration\": \"2s\", \"faults\": ["
     "{\"at\": \"0s\", \"crash\": 1}, {\"at\": \"1s\", \"expire_timer\": 2}]}";
 
 /* Returns a scenario with these JSON members and the attack, after node 2 has
@@ -34,6 +34,11 @@ Test(attacks, the_steps_and_the_end_count_from_the_violation)
 {
     expect_part(append_to("\"nodes\": 3", 0), "{\"crash\":2,\"at\":\"1s\"}");
     expect_part(append_to("\"nodes\": 3", 0), "\"duration\":\"3s\"");
+}
+
+Test(attacks, the_description_has_the_nodes_of_the_run)
+{
+    expect_part(append_to("\"nodes\": 3", 1), "s: Node 2, node 3.");
 }
 
 Test(attacks, each_other_node_is_the_rival_in_turn)

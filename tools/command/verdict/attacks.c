@@ -69,6 +69,19 @@ static void substitute_nodes(cJSON *item, uint32_t offender, uint32_t rival)
     }
 }
 
+/* Adds an attack's description, whose only numbers are the nodes 1 and 2. */
+static void add_with_nodes(struct sim_text *text, const char *words,
+                           uint32_t offender, uint32_t rival)
+{
+    for (const char *at = words; *at != '\0'; at++) {
+        if (*at == '1' || *at == '2') {
+            sim_text_add(text, "%u", (unsigned)(*at == '1' ? offender : rival));
+        } else {
+            sim_text_add(text, "%c", *at);
+        }
+    }
+}
+
 /* Returns false for a clock's jump with leases, which a correct Raft need not
  * survive. */
 static bool is_fair(const cJSON *step, const struct sim_scenario *base)
@@ -125,20 +138,20 @@ char *test_attack_append(const char *base, uint64_t seed,
             cJSON_AddItemToArray(faults, step);
         }
     }
-    char *description = sim_format(
-        "%s From %s on, node %u has the part of node 1 and node %u that of "
-        "node 2 in this attack: %s",
-        scenario->description, sim_seconds(from_us).text,
-        (unsigned)violation->node, (unsigned)rival_node,
-        json_text_or_empty(plan, "description"));
-    put(tree, "description", cJSON_CreateString(description));
+    struct sim_text description = {0};
+    sim_text_add(&description,
+                 "%s An attack begins at %s: ", scenario->description,
+                 sim_seconds(from_us).text);
+    add_with_nodes(&description, json_text_or_empty(plan, "description"),
+                   violation->node, rival_node);
+    put(tree, "description", cJSON_CreateString(description.bytes));
     /* The run ends with the attack, unless its other times forbid that. */
     uint64_t end_us = from_us + time_of(plan, "duration");
     char *text = print_if_valid(tree, seed, end_us);
     if (text == NULL && end_us < scenario->duration_us) {
         text = print_if_valid(tree, seed, scenario->duration_us);
     }
-    free(description);
+    free(description.bytes);
     cJSON_Delete(plan);
     cJSON_Delete(tree);
     sim_scenario_free(scenario);
