@@ -90,8 +90,8 @@ static void say_limits_of_clients(struct sim_text *text,
     if (throughput->waited_us > all_us / 2) {
         why__say(
             text,
-            "%s waited %s on average for each answer, and sent the next "
-            "request only then",
+            "%s waited %s on average for the requests that began and ended in "
+            "this time, and sent the next only after an answer",
             sim_count(throughput->n_clients, "client").text,
             sim_seconds(throughput->waited_us / throughput->operations).text);
     }

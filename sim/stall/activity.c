@@ -107,7 +107,7 @@ static void count_message(struct sim_activity *activity,
         message->kind == SIM_MESSAGE_APPEND_RESPONSE && !message->granted;
     link->unfinished +=
         message->kind == SIM_MESSAGE_INSTALL_RESPONSE && !message->granted;
-    if (sim_rec_is_acknowledgement(message)) {
+    if (has_left && sim_rec_is_acknowledgement(message)) {
         link->acknowledged = sim_max(link->acknowledged, message->match_index);
     }
 }

@@ -38,7 +38,7 @@ struct sim_link_activity {
     uint64_t heartbeats, with_entries, with_snapshot;
     uint64_t accepting, rejecting; /* Answers to entries and snapshots. */
     uint64_t unfinished;   /* Answers that a snapshot is not installed yet. */
-    uint64_t acknowledged; /* The highest index that an answer has. */
+    uint64_t acknowledged; /* The highest index of an answer that has left. */
     uint64_t votes; /* Terms in which the sender showed a vote for the other. */
 };
 

@@ -6,17 +6,19 @@
 #include "sim/stall/internal.h"
 #include "sim/world/network.h"
 
-/* The reason of a wait for each SIM_STATE_* bit of the server asked. */
+/* The reason of a wait for each SIM_STATE_* bit of the server asked. Those that
+ * only slow it down come last. */
 static const struct {
     uint32_t states;
     enum sim_wait_reason reason;
+    bool blocks; /* The server cannot answer at all. */
 } reasons_by_state[] = {
-    {SIM_STATE_DOWN, SIM_WAIT_DOWN},
-    {SIM_STATE_PAUSED, SIM_WAIT_PAUSED},
-    {SIM_STATE_NO_CLIENTS, SIM_WAIT_CLIENTS_CUT},
-    {SIM_STATE_CUT_OFF, SIM_WAIT_CUT_OFF},
-    {SIM_STATE_DISK_FAULTY, SIM_WAIT_DISK},
-    {SIM_STATE_LINKS_FAULTY, SIM_WAIT_LINKS},
+    {SIM_STATE_DOWN, SIM_WAIT_DOWN, true},
+    {SIM_STATE_PAUSED, SIM_WAIT_PAUSED, true},
+    {SIM_STATE_NO_CLIENTS, SIM_WAIT_CLIENTS_CUT, true},
+    {SIM_STATE_CUT_OFF, SIM_WAIT_CUT_OFF, true},
+    {SIM_STATE_DISK_FAULTY, SIM_WAIT_DISK, false},
+    {SIM_STATE_LINKS_FAULTY, SIM_WAIT_LINKS, false},
 };
 
 /* Returns the time of the wait, as far back as every run keeps its timeline, so
@@ -59,7 +61,8 @@ static void blame_no_majority(const struct sim_epoch *epoch,
         sim_configuration_is_quorum(&epoch->members, &working);
 }
 
-/* Sets the reason to what lasted longest, and returns for how long. */
+/* Sets the reason to what lasted longest, and returns for how long. What
+ * blocked the server for most of the wait precedes what slowed it down. */
 static uint64_t blame_longest_fault(const struct sim_stall_observer *observer,
                                     struct sim_interval time,
                                     struct sim_wait *wait)
@@ -70,13 +73,17 @@ static uint64_t blame_longest_fault(const struct sim_stall_observer *observer,
                                  .us;
     uint64_t longest_us = hides_role ? 0 : leaderless_us;
     wait->reason = longest_us > 0 ? SIM_WAIT_NO_LEADER : SIM_WAIT_NO_ANSWER;
+    bool was_blocked = false;
     for (size_t i = 0; i < sizeof reasons_by_state / sizeof *reasons_by_state;
          i++) {
         uint64_t us = sim_timeline_extent(observer->timeline, time, wait->node,
                                           reasons_by_state[i].states)
                           .us;
         bool names_leader = reasons_by_state[i].reason == SIM_WAIT_CUT_OFF;
-        if (us > longest_us && !(hides_role && names_leader)) {
+        bool blocks = reasons_by_state[i].blocks;
+        if (us > longest_us && !(hides_role && names_leader) &&
+            (blocks || !was_blocked)) {
+            was_blocked = blocks && 2 * us > sim_length_us(time);
             longest_us = us;
             wait->reason = reasons_by_state[i].reason;
         }

@@ -152,3 +152,14 @@ The leader sends node 3 nothing but its refusals of votes, and does not adopt th
   $ scenario '"expect": {"progress_within": "1s"}' >s.json
   $ raftsim explain s.json --node ./my.so | counted 'and never won'
   and never won
+
+## A wait is blamed on what blocked the node, although a fault of its disk lasted longer
+
+  $ reason() { # FSYNC FAULT
+  >   echo '{"nodes": 3, "duration": "4s", "faults": [{"at": "1s", "disk": {"nodes": "all", "fsync": "'$1'"}}, {"at": "2s", '"$2"'}]}' |
+  >     raftsim run - --json | members reason
+  > }
+  $ reason 1us '"pause": "leader", "for": "1s"'
+  "reason":"node_paused"
+  $ reason 200ms '"pause": "leader", "for": "1ms"'
+  "reason":"disk"

@@ -43,9 +43,8 @@ Test(missed, a_leader_waits_in_vain)
              "'leader', 'hangs': true}, 'for': '2s'}], 'expect': {'during': "
              "[{'from': '2.1s', 'until': '4s', 'commits_at_least': 50}]}",
          .says = {"Node 1 had a disk that hung from # s to # s",
-                  "Node 1 accepted # and rejected none, and acknowledged up to "
-                  "entry #",
-                  "# of # messages from node 1 to node 2 waited for a write, "
+                  "Node 1 accepted # and rejected none. # of # messages from "
+                  "node 1 to node 2 waited for a write, "
                   "and never left"},
          .lines = {"becomes leader of term 1", "disk: 1"}},
         {.body = "'duration': '6s', 'raft': {'check_quorum': false}, 'faults': "
