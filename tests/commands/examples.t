@@ -157,7 +157,7 @@ An option of the same name may follow.
   "crash": 1, "every": "1s"
     Random crashes, again and again (top level):
   "crash": 1, "on": "commit"
-    The first leader crashes 10 ms after it wins (in "faults"):
+    A new leader crashes 10 ms after it wins (in "faults"):
     The leader crashes when entry 10 is committed (in "faults"):
   "byzantine": 1
   $ for guess in '"chaos": true' '"clients": {"count": 3}' '"expect": {"leader_changes": 5}' \

@@ -73,7 +73,7 @@ const struct example example_rows[] = {
     {"faults.read", "A client reads", ONCE, .words = "read get query client"},
     {"faults.compact", "All nodes make a snapshot", ONCE,
      .words = "compact compaction snapshot"},
-    {"faults.when", "The first leader crashes 10 ms after it wins",
+    {"faults.when", "A new leader crashes 10 ms after it wins",
      "{'when': {'leader_elected': 'any'}, 'after': '10ms', 'crash': 'it'}",
      .words = "when on if trigger event condition elected", .is_common = true},
     {"faults.when.committed", "The leader crashes when entry 10 is committed",
