@@ -362,7 +362,7 @@ A follower that does not save its entries has its line.
 
 ## A library that prints is traced under a sanitizer (all)
 
-  $ slow
+  $ unless_sanitized
   $ example 's/!has_entry(raft, index, header.term)/puts("merging") >= 0/'
   $ build -g -include stdio.h -fsanitize=address,undefined my_*.c && guilty | pick -o 'in (store|merge).*'
   in store_entry

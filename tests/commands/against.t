@@ -5,7 +5,7 @@
   >   mkdir "$1"; (cd "$1"; raftsim init >out; sed -i -e '1i#include <assert.h>' -e "$2" my_raft.c
   >   cc -g $3 -shared -fPIC -I"$(raftsim --includedir)" my_raft.c my_node.c -o my.so)
   > }
-  $ check() { { raftsim test --runs required --no-shrink --node "$@" 2>&1 >&3 | sed '\|/s, |d' >&2; } 3>&1; }
+  $ check() { { raftsim test --runs required --no-shrink --node "$@" 2>&1 >&3 | without_progress >&2; } 3>&1; }
   $ sweep() { raftsim sweep test/churn --portable --seeds 1..50 -q --node "$@"; }
   $ brief() { unwrap | pick -o 'It counts as new[^.]*|No run with several nodes|(SHARD )?(PASSED|FAILED|UNDECIDED):[^(]*[a-z]'; }
   $ show() { python3 -c "import json; r = json.load(open('$1')); print($2)"; }

@@ -313,7 +313,7 @@ Node 2's request of term 2 waits for the lock of node 1, which then wins term 1.
   >     {"at": "0s", "link": {"from": 3, "to": 1, "delay": "10ms"}},
   >     {"at": "0s", "link": {"from": 2, "to": 3, "delay": "80ms"}, "for": "150ms"},
   >     {"at": "0s", "expire_timer": 2}, {"at": "100ms", "expire_timer": 1}, {"at": "100ms", "expire_timer": 2}]' >deposed.json
-  $ raftsim run deposed.json --node ./lab --trace - | pick -o '. becomes leader of term [12]$|AS EXPECTED'
+  $ raftsim run deposed.json --node ./lab --details --trace - | pick -o '. becomes leader of term [12]$|AS EXPECTED'
   1 becomes leader of term 1
   2 becomes leader of term 2
   AS EXPECTED

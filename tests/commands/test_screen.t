@@ -19,7 +19,7 @@ Without -v, the verdict of `raftsim test` fits a terminal of 80 by 24.
 
 ## A pass says what held and what was not tested, and -q only that it passed (all)
 
-  $ raftsim test --node ./tick.so --runs 58 --json r.json &>out; cat out; fits 22 <out
+  $ raftsim test --node ./tick.so --runs 58 --json r.json 2>&1 | without_progress >out; cat out; fits 22 <out
   Passed         Elections, replication, partitions, crashes and * more topics (glob)
   Held           Election Safety, Leader Append-Only, Log Matching, Leader
                  Completeness, State Machine Safety and * more properties (glob)
@@ -52,7 +52,7 @@ It stays that short with many findings and long names, and its last line keeps t
 
 ## A pass names a broken safety rule in its last line (all)
 
-  $ raftsim test --node ./alone-without-a-vote.so --runs 58 --no-shrink &>out; fits 22 <out
+  $ raftsim test --node ./alone-without-a-vote.so --runs 58 --no-shrink 2>&1 | without_progress >out; fits 22 <out
   $ pick '^(Tested|deviates|Saved|PASSED)' <out
   Tested: --node ./alone-without-a-vote.so
   deviates: Node 1 leads, but shows no vote for itself
@@ -61,7 +61,7 @@ It stays that short with many findings and long names, and its last line keeps t
 
 ## An undecided test says only why
 
-  $ raftsim test --runs 5 2>&1
+  $ raftsim test --runs 5 2>&1 | without_progress
   A pass needs 108 runs, but the budget ended after 5. Leave out --time, and give
   --runs 108 or more, or neither option.
   UNDECIDED: 5 runs; * topics not reached (raftsim's built-in Raft) (glob)
@@ -69,7 +69,7 @@ It stays that short with many findings and long names, and its last line keeps t
 
 ## A failed test ends with its cause and a command that works (all)
 
-  $ raftsim test --node ./logged-twice.so --runs 1 &>out; sed '/^    In step\|^    No line/,/^$/{/./d}' out; fits 23 <out
+  $ raftsim test --node ./logged-twice.so --runs 1 2>&1 | without_progress >out; sed '/^    In step\|^    No line/,/^$/{/./d}' out; fits 23 <out
   UNSAFE: Node 1 logs a request that was not accepted for that index
       Exactly Once (dissertation, 6.3) was violated at 0.008095 s: the log of node
       1 has a command as entry 3 of term 1, but no leader accepted one from a

@@ -118,6 +118,11 @@ has_worked() { # PID
     awk '{ exit $14 + $15 < 10 }' "/proc/$1/stat"
 }
 
+# Removes the lines about progress, which appear only on a slow machine.
+without_progress() {
+    sed '\|/s, |d'
+}
+
 # Leaves a case out under sanitizers. They need more address space than a limit would
 # leave them, and a program in C that has their runtime cannot load C++ that throws.
 unless_sanitized() {
