@@ -22,6 +22,12 @@ _Alignas(PAGE_BYTES) static char pages[2][PAGE_BYTES] __attribute__((used));
 __asm__(".globl raftsim_node_type\n"
         ".set raftsim_node_type, pages + " TEXT_OF(PAGE_BYTES - TABLE_SIZE));
 
+/* LeakSanitizer reads all static memory when the process ends. */
+static void unprotect_page(void)
+{
+    mprotect(pages[1], PAGE_BYTES, PROT_READ);
+}
+
 __attribute__((constructor)) static void place_table(void)
 {
     struct sim_node_type table = whole_table;
@@ -30,10 +36,5 @@ __attribute__((constructor)) static void place_table(void)
     if (mprotect(pages[1], PAGE_BYTES, PROT_NONE) != 0) {
         abort();
     }
-}
-
-/* LeakSanitizer reads all static memory when the process ends. */
-__attribute__((destructor)) static void unprotect_page(void)
-{
-    mprotect(pages[1], PAGE_BYTES, PROT_READ);
+    atexit(unprotect_page);
 }
