@@ -1,22 +1,21 @@
 /* libFuzzer target for the JSON report of `raftsim sweep`, which runs many
  * seeds. An input is either refused, or it can be written, read again, and
  * merged by `raftsim merge`. */
-#include <stdio.h>
-
-#include "tools/command/cli/command.h"
-#include "tools/command/cli/help.h"
-#include "tools/command/cli/input.h"
 #ifndef _GNU_SOURCE
 #define _GNU_SOURCE
 #endif
 
 #include <assert.h>
 #include <getopt.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include "tools/command/cli/command.h"
+#include "tools/command/cli/help.h"
+#include "tools/command/cli/input.h"
 #include "tools/command/subcommands/help/pages.h"
 #include "tools/command/subcommands/sweep/report.h"
 
