@@ -1,19 +1,28 @@
-if get_option('fuzz')
-  fuzzers = {
-    'answers': [],
-    'failure': [],
-    'history': [],
-    'raft_message': [],
-    'raft_step': raft_harness,
-    'report': [],
-    'scenario': [],
-  }
-  foreach name, more : fuzzers
+fuzzers = {
+  'answers': [],
+  'failure': [],
+  'history': [],
+  'raft_message': [],
+  'raft_step': raft_harness,
+  'report': [],
+  'scenario': [],
+}
+fuzzer_sources = []
+foreach name, more : fuzzers
+  fuzzer_sources += 'fuzz_' + name + '.c'
+  if get_option('fuzz')
     executable('fuzz_' + name, 'fuzz_' + name + '.c', more,
       dependencies: name.startswith('raft_') ? raft : command_parts,
       link_args: '-fsanitize=fuzzer',
     )
-  endforeach
+  endif
+endforeach
+
+# Most fuzzers run only with --long, but CI should notice one that no longer compiles.
+if criterion.found()
+  static_library('fuzzers', fuzzer_sources,
+    dependencies: command_parts.partial_dependency(compile_args: true, includes: true),
+  )
 endif
 
 # The objects are known to every build, so that the linter finds their flags.
