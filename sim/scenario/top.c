@@ -348,13 +348,16 @@ static const struct sim_key top_keys[] = {
          "show a newly broken rule apart from an old defect."},
     {"machine_version", &scenario__count, AT(machine_version), .min = 1,
      .max = UINT32_MAX, .default_text = "",
-     .text = "For a Raft behind a kit: the version of the simulated machine "
-             "that `raftsim shrink` made this file on. If raftsim cannot "
-             "simulate that version, it says that a pass proves little. The "
-             "adapters for etcd and libraft also run as in that version, or "
-             "as in version 6 if a shrunk file has none. For any Raft, "
-             "`despite_faults` heals a partial partition at once in versions "
-             "up to 8."},
+     .text =
+         "For a Raft behind a kit: the version of the simulated machine "
+         "that `raftsim shrink` made this file on. If raftsim cannot "
+         "simulate that version, it says that a pass proves little. The "
+         "adapters for etcd and libraft also run as in that version, or "
+         "as in version 6 if a shrunk file has none. For any Raft, versions "
+         "up to 8 heal a partial partition at once although the scenario has "
+         "`despite_faults`, and "
+         "the wait of `progress_within` does not turn to a new leader at "
+         "once."},
     {"compose", &compose, .default_text = "`false`",
      .text = "With `true`, each seed [composes](scenarios.md#composed-faults) "
              "the whole scenario for the node. The file then has no other key "
