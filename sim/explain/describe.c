@@ -31,13 +31,37 @@ static void add_origin(struct sim_text *text, const struct sim_recorder *rec,
     }
 }
 
+/* Returns how the node of a REC_CRASH has gone down, as a verb. */
+static const char *verb_of_departure(const struct sim_recorder *rec,
+                                     uint32_t record)
+{
+    const struct rec_record *down = sim_rec_get(rec, record);
+    for (uint32_t at = record; at-- > 0;) {
+        const struct rec_record *r = sim_rec_get(rec, at);
+        if (r->time_us != down->time_us ||
+            (r->kind == REC_START && r->node == down->node)) {
+            break;
+        }
+        if (r->kind != REC_EVENT || r->rare->event->node != down->node) {
+            continue;
+        }
+        if (r->rare->event->kind == SIM_WORLD_STOP) {
+            return "is shut down";
+        }
+        if (r->rare->event->kind == SIM_WORLD_EXIT) {
+            return "exits";
+        }
+    }
+    return down->by_write ? "goes down after a failed write," : "crashes";
+}
+
 static void describe_crash(const struct sim_recorder *rec, uint32_t record,
                            struct sim_text *text)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
     sim_text_add(text, "%s as %s of term %" PRIu64,
-                 r->by_write ? "goes down after a failed write," : "crashes",
-                 sim_role_name(r->view.role), r->view.hard_state.term);
+                 verb_of_departure(rec, record), sim_role_name(r->view.role),
+                 r->view.hard_state.term);
     add_origin(text, rec, record);
     why__add_end(text, rec, record);
 }

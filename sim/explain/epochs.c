@@ -15,7 +15,7 @@ struct tense {
 };
 
 static const struct tense present_tense = {"no node reaches any other",
-                                           "the network is split into ",
+                                           "it causes a split into ",
                                            "no message passes"};
 static const struct tense past_tense = {"no node reached any other",
                                         "the network was split into ",

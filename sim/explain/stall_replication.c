@@ -173,6 +173,10 @@ static void say_growth(struct sim_text *text, const struct why_stall *stall)
     struct sim_phrase commits = sim_phrase(
         "%s %s committed", why__amount(committed, "entry", "entries").text,
         committed > 1 ? "were" : "was");
+    if (committed > 0) { /* That may have been after the faults. */
+        commits = sim_phrase("%s by %s", commits.text,
+                             sim_seconds(stall->time.until_us).text);
+    }
     if (stall->traits->hides_log || !stall->knows_roles ||
         (appended.count == 0 && stall->leader == SIM_NONE)) {
         why__say(text, "%s", commits.text);

@@ -39,3 +39,9 @@ cannot be read. Both are the template with a few lines changed.
   crashes as leader
   restarts from its disk
   becomes follower in term 0
+
+A clean stop is not called a crash.
+
+  $ sed 's/"crash"/"stop"/' crash.json >stop.json
+  $ raftsim explain stop.json --node 'python3 forgets.py' | pick -o '(is shut down|crashes) as leader'
+  is shut down as leader

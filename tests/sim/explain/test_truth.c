@@ -114,9 +114,10 @@ static struct claim read_claim(const struct sim_why_line *line,
         const char *words;
         uint32_t state;
     } states[] = {
-        {"crash: node ", SIM_STATE_DOWN},   {"stop: node ", SIM_STATE_DOWN},
-        {"pause: node ", SIM_STATE_PAUSED}, {"disk: ", SIM_STATE_DISK_FAULTY},
-        {"crashes as", SIM_STATE_DOWN},     {"goes down", SIM_STATE_DOWN},
+        {"crash: node ", SIM_STATE_DOWN},    {"stop: node ", SIM_STATE_DOWN},
+        {"pause: node ", SIM_STATE_PAUSED},  {"disk: ", SIM_STATE_DISK_FAULTY},
+        {"crashes as", SIM_STATE_DOWN},      {"goes down", SIM_STATE_DOWN},
+        {"is shut down as", SIM_STATE_DOWN},
     };
     struct claim claim = {.time = {line->time_us, SIM_NEVER}};
     const char *text = line->text;
