@@ -27,7 +27,7 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
   s.json, seed 1: exactly_once was violated in step 90
   [1]
   $ raftsim sweep s.json --node $twice --seeds 1..30 --corpus f --allow exactly_once --json r.json 2>/dev/null
-  corpus, s-1.json: not replayed, because it is waived by --allow
+  corpus, s-1.json: not counted, because it is waived by --allow
   corpus: 0 kept failures replayed
   s.json: 30 of 30 seeds as expected (1 to 30)
       not tested, because the node lacks them: pre_vote, check_quorum

@@ -107,8 +107,10 @@ A waiver names the rules that it covers, and a run that only_rule ends counts as
   $ waive majority_elects --set nodes=5 --set only_rule=majority_elects | pick -o '^(UNDECIDED|PASSED|FAILED)'
   UNDECIDED
   [1]
-  $ raftsim sweep s.json --seeds 1..2 --node ./my.so --rules --against ./my.so --set nodes=5 --set only_rule=majority_elects --json old.json >out 2>&1
+  $ raftsim sweep s.json --seeds 1..2 --node ./my.so --rules --against ./my.so --set nodes=5 --set only_rule=majority_elects --json old.json --junit old.xml >out 2>&1
   [1]
+  $ grep -c 'each run ended at a known cause' old.xml
+  1
   $ raftsim merge old.json | pick -o '^(UNDECIDED|PASSED|FAILED)'
   UNDECIDED
   [1]
@@ -120,6 +122,48 @@ A run that breaks a rule and misses an expectation needs both waivers.
   FAILED: an expectation was not met
   FAILED: the rule majority_elects was broken
   ALLOWED
+
+## A waived rule does not hide a later one (all)
+
+  $ build 's/is_majority(raft, votes)/votes > 1/; s/message->term > raft->term/& \&\& message->type != APPENDED/'
+  $ echo '{"nodes": 5, "duration": "3s", "faults": [{"at": "1s", "isolate": "leader", "for": "1s"}]}' >s.json
+  $ waive() { raftsim "$@" s.json --node ./my.so --rules --allow majority_elects 2>&1 | unwrap | pick -o 'ALLOWED|PASSED|[a-z_]* was broken too' | sort -u; }
+  $ waive run --seed 2; waive run --seed 2 --allow expectation; waive sweep --seeds 2..2
+  higher_term_wins was broken too
+  higher_term_wins was broken too
+  higher_term_wins was broken too
+  [1]
+  $ waive run --seed 2 --allow higher_term_wins; waive sweep --seeds 2..2 --allow higher_term_wins
+  ALLOWED
+  PASSED
+  $ raftsim test --node ./my.so --rules --runs 60 --no-shrink --allow majority_elects --json r.json >out
+  [1]
+  $ grep -o 'also fails the check [a-z_]*' r.json | sort -u
+  also fails the check higher_term_wins
+
+A saved failure names only the first rule, so a corpus has to replay it.
+
+  $ corpus() { raftsim sweep s.json --node ./my.so --rules --allow majority_elects --corpus kept "$@" 2>&1 | pick -o '^(PASSED|FAILED)|also fails the check [a-z_]*'; }
+  $ corpus --seeds 2..2; corpus --seeds 5..5; corpus --seeds 5..5 --allow higher_term_wins
+  FAILED
+  also fails the check higher_term_wins
+  FAILED
+  PASSED
+
+With --against, a waiver does not make an old defect new, and it excuses only its own rule.
+
+  $ mv my.so both.so
+  $ sed -i 's/define MAX_ENTRIES [0-9]*/define MAX_ENTRIES 2/' my_*; cc -g -shared -fPIC -I"$(raftsim --includedir)" my_*.c -o harmless.so
+  $ rm my_*; build 's/is_majority(raft, votes)/votes > 1/'
+  $ against() { raftsim sweep s.json --rules --node $1 --against $2 --allow $3 --seeds $4 2>&1 | pick -o '^(PASSED|FAILED)|Cause: rule [a-z_]*'; }
+  $ against ./harmless.so ./both.so majority_elects 1..20
+  PASSED
+  $ against ./both.so ./my.so higher_term_wins 15..17
+  PASSED
+  $ against ./both.so ./my.so majority_elects 15..17
+  Cause: rule higher_term_wins
+  FAILED
+  [1]
 
 ## A waived violation within a window excuses only what was not yet due (all)
 

@@ -286,10 +286,9 @@ static bool is_absent(const struct baseline *baseline,
 
         fall->old_runs = now->runs;
         for (size_t i = 0; i < findings->count; i++) {
-            if (finding_ends_runs(&findings->items[i])) {
-                fall->old_runs -=
-                    sim_min(fall->old_runs, findings->items[i].runs[topic]);
-            }
+            uint64_t ended =
+                finding_ended_runs(&findings->items[i], topics, topic);
+            fall->old_runs -= sim_min(fall->old_runs, ended);
         }
     }
     double chance = rates_chance_of_rise(strata, topics->count, 1);

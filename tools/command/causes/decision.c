@@ -277,14 +277,11 @@ static enum exit_code code_of_failures(const struct findings *findings,
 static uint64_t count_ended_runs(const struct finding *finding,
                                  const struct topic_list *topics)
 {
-    const struct failure *id = &finding->example.run.id;
-    bool is_of_rule = id->type == FAILURE_EXPECTATION && id->rule[0] != '\0';
     uint64_t runs = 0;
     for (uint32_t i = 0; i < topics->count; i++) {
-        const struct topic_runs *topic = &topics->items[i];
-        bool ends =
-            finding_ends_runs(finding) || (is_of_rule && topic->ends_at_rule);
-        runs += topic->has_rate && ends ? finding->runs[i] : 0;
+        if (topics->items[i].has_rate) {
+            runs += finding_ended_runs(finding, topics, i);
+        }
     }
     return runs;
 }

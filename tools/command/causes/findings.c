@@ -149,6 +149,16 @@ bool finding_ends_runs(const struct finding *finding)
            failed_run_ends_early(&finding->example.run);
 }
 
+uint64_t finding_ended_runs(const struct finding *finding,
+                            const struct topic_list *topics, uint32_t topic)
+{
+    const struct failure *id = &finding->example.run.id;
+    bool is_of_rule = id->type == FAILURE_EXPECTATION && id->rule[0] != '\0';
+    bool ends = finding_ends_runs(finding) ||
+                (is_of_rule && topics->items[topic].ends_at_rule);
+    return ends ? finding->runs[topic] : 0;
+}
+
 uint64_t finding_runs(const struct finding *finding)
 {
     uint64_t runs = 0;
@@ -413,13 +423,14 @@ size_t findings_n_failing_causes(const struct findings *findings)
     return count;
 }
 
-uint64_t findings_known_runs(const struct findings *findings, uint32_t topic)
+uint64_t findings_known_runs(const struct findings *findings,
+                             const struct topic_list *topics, uint32_t topic)
 {
     uint64_t runs = 0;
     for (size_t i = 0; i < findings->count; i++) {
         const struct finding *finding = &findings->items[i];
-        if (finding_is_known(finding) && finding_ends_runs(finding)) {
-            runs += finding->runs[topic];
+        if (finding_is_known(finding)) {
+            runs += finding_ended_runs(finding, topics, topic);
         }
     }
     return runs;

@@ -207,6 +207,10 @@ enum test_result finding_shown_result(const struct finding *finding);
 /* Returns whether its runs ended there, and so tested nothing after it. */
 bool finding_ends_runs(const struct finding *finding);
 
+/* Returns how many runs of a topic it has ended, also through "only_rule". */
+uint64_t finding_ended_runs(const struct finding *finding,
+                            const struct topic_list *topics, uint32_t topic);
+
 uint64_t finding_runs(const struct finding *finding);
 
 /* Returns a cause's title: the Raft's mistake if known, else the failure. */
@@ -249,7 +253,8 @@ bool findings_is_cause(const struct findings *findings,
 size_t findings_n_failing_causes(const struct findings *findings);
 
 /* Returns how many runs of a topic ended at a known cause. */
-uint64_t findings_known_runs(const struct findings *findings, uint32_t topic);
+uint64_t findings_known_runs(const struct findings *findings,
+                             const struct topic_list *topics, uint32_t topic);
 
 void findings_clear(struct findings *findings);
 

@@ -299,6 +299,7 @@ static bool run_items(struct search *search, struct plan_item *items,
         reference_prepare(search->reference, item);
         item->examiner = &search->examiner.base;
         item->request.node = search->reference->examiner.against;
+        item->request.allow = (struct strvec){0};
         item->request.lines = false;
         if (search->part != WIDER_SEARCH) {
             item->batch_size = tracer_batch_size(item->type);

@@ -231,6 +231,22 @@ void reference_note_run(struct reference *reference, struct findings *findings,
     }
 }
 
+/* A waived rule does not make a run new, unless that run has done harm. */
+static void drop_waived_rules(const struct reference *reference,
+                              struct finding *finding)
+{
+    struct strvec kept = {0};
+    for (size_t i = 0; i < finding->broken_rules.count; i++) {
+        const char *rule = finding->broken_rules.items[i];
+        if (finding->result != TEST_DEVIATES ||
+            !strvec_has(reference->allow, rule)) {
+            strvec_add(&kept, "%s", rule);
+        }
+    }
+    strvec_free(&finding->broken_rules);
+    finding->broken_rules = kept;
+}
+
 void reference_describe(const struct reference *reference,
                         struct finding *finding, bool is_attack)
 {
@@ -239,6 +255,7 @@ void reference_describe(const struct reference *reference,
         return;
     }
     finding_note_broken_rules(finding);
+    drop_waived_rules(reference, finding);
 
     finding->may_be_old = would_fail(reference, &finding->id);
     if (finding->may_be_old) {

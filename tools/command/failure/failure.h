@@ -98,6 +98,9 @@ struct failure {
     bool follows_miss; /* It is a violation after a missed expectation. */
     struct failure_expectation unmet[SIM_MAX_UNMET]; /* Missed expectations. */
     uint32_t n_unmet; /* 0 for other types, or if they are unknown. */
+    /* `rule` and the later ones of the same run. Files do not store them. */
+    const char *broken_rules[SIM_MAX_BREACHES];
+    uint32_t n_broken_rules;
 };
 
 /* Returns whether the unmet expectation at this JSON pointer is a failure of
@@ -154,10 +157,24 @@ const char *failure_check_name(const struct failure *failure);
 /* Returns that name without the line number of a program's crash. */
 const char *failure_lasting_check(const struct failure *failure);
 
-/* Returns whether its check, its rule or its `what` is among these names. A
- * broken rule does not waive other expectations that were missed. */
+/* Returns whether its check, its rule or its `what` is among these names, and
+ * no further waiver is missing. */
 bool failure_is_allowed(const struct failure *failure,
                         const struct strvec *names);
+
+/* If `names` waives the failure but not all else that its run has failed, this
+ * returns the name of a later broken rule, or "expectation". Otherwise NULL. */
+const char *failure_missing_waiver(const struct failure *failure,
+                                   const struct strvec *names);
+
+/* The format of a sentence about that name. */
+#define FAILURE_PARTLY_WAIVED                                                  \
+    "That is waived, but the run also fails the check %s, which is not."
+
+/* Notes that the run has broken this rule. Only FAILURE_EXPECTATION keeps it,
+ * because the waiver of a violation covers the rules that may have caused it.
+ */
+void failure_add_broken_rule(struct failure *failure, const char *name);
 
 /* Adds to `remarks`, a run's notes, that --allow has waived this failure. */
 void failure_remark_allowed(const struct failure *failure,

@@ -178,6 +178,9 @@ void failure_of(struct failure *failure, const struct sim_result *result,
         snprintf(failure->rule, sizeof failure->rule, "%s",
                  result->rule != NULL ? result->rule : "");
     }
+    for (uint32_t i = 0; i < result->n_breaches; i++) {
+        failure_add_broken_rule(failure, result->breaches[i].rule);
+    }
 }
 
 void failure_of_death(struct failure *failure, const struct child_end *end)

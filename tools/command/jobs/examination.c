@@ -385,6 +385,8 @@ void examination_begin(const struct examiner *examiner, struct driver *driver,
     if (examiner->against != NULL) {
         struct run_request request = whole_run(self);
         request.node = examiner->against;
+        /* A waived failure there must not look like a correct run. */
+        request.allow = (struct strvec){0};
         request_run(self, request, take_other_run);
     }
     proceed(self);

@@ -150,6 +150,7 @@ static void read_rule_violations(const cJSON *list, struct failed_run *failure)
             node <= SIM_MAX_NODES) {
             breach.node = (uint32_t)node;
             failure->rule_violations[failure->n_rule_violations++] = breach;
+            failure_add_broken_rule(&failure->id, breach.rule);
         }
     }
 }

@@ -9,6 +9,7 @@
 #include "sim/coverage/relations.h"
 #include "sim/coverage/situations.h"
 #include "sim/faults/asks.h"
+#include "sim/rules/rules.h"
 #include "sim/simulation.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/output.h"
@@ -341,6 +342,13 @@ static const struct sim_unmet *first_miss(const struct sim_result *result)
     return &result->unmet[i];
 }
 
+/* Returns whether --allow waives the first broken rule, but not a later one. */
+static bool fails_by_later_rule(const struct report *report)
+{
+    return report->missing_waiver != NULL &&
+           sim_rule_named(report->missing_waiver) != NULL;
+}
+
 void report_problem(const struct report *report, char text[REPORT_PROBLEM_SIZE])
 {
     const struct sim_result *result = &report->outcome->result;
@@ -370,7 +378,12 @@ void report_problem(const struct report *report, char text[REPORT_PROBLEM_SIZE])
         snprintf(text, room, "undecided, interrupted");
     } else if (report_fails_strict(report)) {
         snprintf(text, room, REPORT_TESTED_NOTHING);
-    } else if (report->fails_only_by_miss) {
+    } else if (fails_by_later_rule(report)) {
+        snprintf(text, room,
+                 "the rule %s was broken too, and is not waived; --set "
+                 "only_rule=%s shows where",
+                 report->missing_waiver, report->missing_waiver);
+    } else if (report->missing_waiver != NULL) {
         const struct sim_unmet *miss = first_miss(result);
         snprintf(text, room, "%s: %s", miss->pointer, miss->text);
     } else if (result->violated) {
@@ -444,7 +457,11 @@ void report_print_verdict(const struct report *report, FILE *out)
         break;
     case SIM_VERDICT_UNEXPECTED:
         terminal_print(out, TERMINAL_BAD, "FAILED");
-        if (report->fails_only_by_miss) {
+        if (fails_by_later_rule(report)) {
+            char problem[REPORT_PROBLEM_SIZE];
+            report_problem(report, problem);
+            fprintf(out, ": %s", problem);
+        } else if (report->missing_waiver != NULL) {
             fputs(": an expectation was not met, and that is not waived", out);
         } else if (result->violated) {
             fprintf(out, ": %s was violated",

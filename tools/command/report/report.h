@@ -57,10 +57,9 @@ struct report {
     bool strict;              /* --strict: remarks make the run fail. */
     bool is_quiet;   /* Only the failure and the verdict are printed. */
     bool is_allowed; /* The run failed, and --allow waives that. */
-    /* --allow waives its violation or rule, but not a missed expectation. */
-    bool fails_only_by_miss;
-    bool is_single; /* The command makes no other run. */
-    bool is_short;  /* The report fits on a screen. */
+    const char *missing_waiver; /* See failure_missing_waiver(). */
+    bool is_single;             /* The command makes no other run. */
+    bool is_short;              /* The report fits on a screen. */
 };
 
 /* Repeats a run that violated a property or the node interface, unless it is

@@ -125,8 +125,9 @@ static const struct option_row run_request_rows[] = {
      .help = "Waive a known defect: a run that fails this check ends there, "
              "and is counted and named but does not fail. CHECK is a check's "
              "identifier, a property, or another name from a report, such as "
-             "'died' or 'step_limit'. Waiving a broken rule does not waive a "
-             "violation that follows from it. May be given several times."},
+             "'died' or 'step_limit'. Waiving a broken rule does not waive "
+             "another rule, or a violation that follows from it. May be given "
+             "several times."},
     {.name = "continue-after",
      .value = "CHECK",
      .type = &request_continue_after,

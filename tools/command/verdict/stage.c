@@ -105,6 +105,13 @@ static struct finding finding_of(const struct test *test,
     example->is_on_new_cluster =
         topic->kind == TOPIC_FOLLOW_UP && source->file == NULL;
 
+    const char *missing =
+        failure_missing_waiver(&failure->id, &test->request.allow);
+    if (missing != NULL) {
+        char *sentence = sim_format(FAILURE_PARTLY_WAIVED, missing);
+        add_sentence(&example->text, sentence);
+        free(sentence);
+    }
     add_sentence(&example->text, topic->note);
     add_sentence(&example->text, program_is_type(test->type)
                                      ? topic->program_advice

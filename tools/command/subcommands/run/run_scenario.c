@@ -202,14 +202,17 @@ static bool make_run(struct run *run, struct one_run *one)
     return one->outcome.trace_error == 0;
 }
 
-static bool waive_if_allowed(const struct run *run, const struct report *report,
-                             struct sim_remarks *remarks)
+static void apply_waivers(const struct run *run, struct report *report,
+                          struct sim_remarks *remarks)
 {
     const struct sim_result *result = &report->outcome->result;
     struct failure failure;
     failure_of(&failure, result, report->differs);
-    if (!failure_is_allowed(&failure, &run->request.allow)) {
-        return false;
+    report->is_allowed = failure_is_allowed(&failure, &run->request.allow);
+    report->missing_waiver =
+        failure_missing_waiver(&failure, &run->request.allow);
+    if (!report->is_allowed) {
+        return;
     }
 
     failure_remark_allowed(&failure, remarks);
@@ -217,21 +220,6 @@ static bool waive_if_allowed(const struct run *run, const struct report *report,
         sim_remarks_add(remarks, SIM_REMARK_COVERED, result->breaches[i].rule,
                         "was broken in a run whose violation is waived");
     }
-    return true;
-}
-
-/* Returns whether only a missed expectation keeps --allow from waiving the run.
- */
-static bool fails_only_by_miss(const struct run *run,
-                               const struct report *report)
-{
-    struct failure failure;
-    failure_of(&failure, &report->outcome->result, report->differs);
-    failure.follows_miss = false;
-    return !report->is_allowed &&
-           (failure_is_allowed(&failure, &run->request.allow) ||
-            (failure.type == FAILURE_EXPECTATION &&
-             strvec_has(&run->request.allow, failure.rule)));
 }
 
 /* Returns the check that --keep-going goes on after, as a set; or 0. */
@@ -269,8 +257,7 @@ static void judge_run(struct run *run, struct one_run *one,
     report->unmet_needs =
         other_rafts_unmet(text, one->options.simulation.node_type);
     remark_unmet_needs(report->unmet_needs, &one->remarks);
-    report->is_allowed = waive_if_allowed(run, report, &one->remarks);
-    report->fails_only_by_miss = fails_only_by_miss(run, report);
+    apply_waivers(run, report, &one->remarks);
     if (run->remarks != NULL && check_to_survive(run, report) == 0) {
         remark_counts_add_run(run->remarks, &one->remarks,
                               one->options.simulation.seed);

@@ -79,6 +79,12 @@ static void free_corpus_file(struct sweep_corpus_file *old)
     free(old->was);
 }
 
+/* Returns whether the run may have failed more checks than its file names. */
+static bool may_fail_more(const struct failure *failure)
+{
+    return failure->type == FAILURE_VIOLATION || failure->rule[0] != '\0';
+}
+
 bool sweep__read_corpus(struct sweep *sweep)
 {
     const struct sweep_options *options = &sweep->options;
@@ -98,7 +104,8 @@ bool sweep__read_corpus(struct sweep *sweep)
             .name = sim_strdup(names.items[i]),
             .path = sim_format("%s/%s", folder, names.items[i])};
         good = read_corpus_file(options, &old) && good;
-        if (good && failure_is_allowed(&old.failure, &options->request.allow)) {
+        if (good && !may_fail_more(&old.failure) &&
+            failure_is_allowed(&old.failure, &options->request.allow)) {
             fprintf(options->out,
                     "corpus, %s: not replayed, because it is waived by "
                     "--allow\n",
@@ -125,6 +132,15 @@ struct replayer {
     struct sweep *sweep;
 };
 
+/* Returns whether the saved failure and that of its replay are both waived. */
+static bool is_waived(const struct sweep_corpus_file *old,
+                      const struct outcome *outcome, const struct strvec *allow)
+{
+    return failure_is_allowed(&old->failure, allow) &&
+           (outcome->failure == NULL ||
+            failure_is_allowed(&outcome->failure->id, allow));
+}
+
 static void report_replay(struct plan *self, const struct plan_batch *batch,
                           struct driver *driver)
 {
@@ -134,6 +150,14 @@ static void report_replay(struct plan *self, const struct plan_batch *batch,
     if (batch->n_outcomes == 0) {
         return;
     }
+    progress_bar_clear(&driver->bar);
+    if (is_waived(old, outcome, &sweep->options.request.allow)) {
+        fprintf(sweep->options.out,
+                "corpus, %s: not counted, because it is waived by --allow\n",
+                old->name);
+        return;
+    }
+
     struct sweep_kept kept = {.file = sim_strdup(old->name),
                               .content = old->content,
                               .was = sim_strdup(old->was),
@@ -147,8 +171,12 @@ static void report_replay(struct plan *self, const struct plan_batch *batch,
     if (outcome_type(outcome) == FAILURE_DIED) {
         kept.replay.end = replay_end_of(&kept.run.id, &old->failure);
     }
-    progress_bar_clear(&driver->bar);
     sweep_kept_print(&kept, sweep->options.out);
+    const char *missing =
+        failure_missing_waiver(&kept.run.id, &sweep->options.request.allow);
+    if (missing != NULL) {
+        fprintf(sweep->options.out, "    " FAILURE_PARTLY_WAIVED "\n", missing);
+    }
     fflush(sweep->options.out);
     sweep_corpus_add(&sweep->report.corpus, kept);
 }

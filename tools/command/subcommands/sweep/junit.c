@@ -120,17 +120,19 @@ char *sweep_report_junit(const struct sweep_report *report, bool strict,
     for (size_t i = 0; i < report->corpus.count; i++) {
         junit_add(&suites[0], case_of_corpus_entry(&report->corpus.items[i]));
     }
+    struct topic_list topics = sweep_topic_list(report);
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
         const struct sweep_scenario *scenario = &report->scenarios[i];
         bool is_untested = strict && sweep_scenario_is_idle(report, scenario);
         struct junit_case one = case_of_scenario(scenario, is_untested);
         if (one.message.size == 0 &&
-            findings_known_runs(&report->findings, i) ==
+            findings_known_runs(&report->findings, &topics, i) ==
                 ranges_size(&scenario->seeds_run)) {
             sim_text_put(&one.message, "each run ended at a known cause");
         }
         junit_add(&suites[1], one);
     }
+    free(topics.items);
     for (size_t i = 0; i < report->findings.count; i++) {
         if (findings_is_cause(&report->findings, &report->findings.items[i])) {
             known_add_case(&suites[1], &report->findings.items[i]);
