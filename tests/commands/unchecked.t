@@ -165,6 +165,35 @@ With --against, a waiver does not make an old defect new, and it excuses only it
   FAILED
   [1]
 
+## A rule is compared with the other build wherever its run breaks it (all)
+
+`votes` and `terms` break one rule each. `moved` breaks the rule of `terms` on another input.
+
+  $ votes='s/is_majority(raft, votes)/votes > 1/'
+  $ terms='s/message->term > raft->term/& \&\& message->type != APPENDED/'
+  $ moved='s/message->term > raft->term/& \&\& (message->type != APPEND || raft->role != LEADER)/'
+  $ variant() { build "$2"; mkdir $1; mv my_* $1; cc -g -shared -fPIC -I"$(raftsim --includedir)" $1/*.c -o $1.so; }
+  $ variant terms "$terms"; variant both "$votes; $terms"; variant moved "$moved"
+  $ echo '{"nodes": 5, "duration": "3s", "faults": [{"at": "1s", "isolate": "leader", "for": "1s"}]}' >s.json
+  $ sweep() { raftsim sweep s.json --rules --seeds $1 --node $2 --against ./both.so 2>&1 | pick -o '^(PASSED|FAILED)'; }
+
+To fix the first rule does not make the second new. A new way to break the second does.
+
+  $ sweep 15..17 ./terms.so
+  PASSED
+  $ sweep 5..5 ./moved.so
+  FAILED
+  [1]
+
+So does a rise.
+
+  $ rare='s/message->term > raft->term/& \&\& (message->type != APPENDED || raft->config.me > 1)/'
+  $ variant hidden "$votes; $rare"
+  $ raftsim sweep s.json --rules --seeds 1..24 --node ./terms.so --against ./hidden.so 2>&1 | unwrap | pick -o 'beyond chance|FAILED'
+  beyond chance
+  FAILED
+  [1]
+
 ## A waived violation within a window excuses only what was not yet due (all)
 
   $ build 's/is_majority(raft, copies)/index > 40 || &/'

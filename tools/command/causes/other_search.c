@@ -31,7 +31,7 @@
 #define FURTHER_RUNS 500u
 #define FURTHER_RUNS_OF_PROGRAM 100u
 
-enum part { SAME_RUNS, OWN_SCENARIO, WIDER_SEARCH };
+enum part { SAME_RUNS, OWN_SCENARIO, OWN_RULE, WIDER_SEARCH };
 
 struct search;
 
@@ -88,6 +88,10 @@ static bool may_show(const struct search *search,
         decision_has_old_cause(search->findings, finding)) {
         return false;
     }
+    if (search->part == OWN_RULE) {
+        return finding == search->goal &&
+               strcmp(failure->id.rule, finding->id.rule) == 0;
+    }
     if (identity_signature(failure) == finding->other.signature ||
         failed_run_shares_misses(&finding->example.run, failure)) {
         return true;
@@ -127,7 +131,8 @@ static bool shares_source(const struct failed_run *failure,
     return shares;
 }
 
-static void match(const struct failed_run *failure, struct finding *finding)
+static void match(const struct search *search, const struct failed_run *failure,
+                  struct finding *finding)
 {
     struct identity here = identity_of(&finding->example.run);
     struct identity there = identity_of(failure);
@@ -135,6 +140,10 @@ static void match(const struct failed_run *failure, struct finding *finding)
         shares_source(failure, finding)) {
         here.parts[IDENTITY_STATEMENT][0] = '\0';
         there.parts[IDENTITY_STATEMENT][0] = '\0';
+    }
+    if (search->part == OWN_RULE) { /* has_rules_of() compares the misses. */
+        here.parts[IDENTITY_CHECK][0] = '\0';
+        there.parts[IDENTITY_CHECK][0] = '\0';
     }
     finding->other.is_found =
         identity_compare(&here, &there) == 0 ||
@@ -232,13 +241,15 @@ static void take_failure(struct search *search,
 {
     /* Some further seed of the goal's scenario is bound to miss a deadline.
      * That does not excuse a miss which came before the goal's violation. */
-    note_failure(&search->findings->other, failure,
-                 search->part != OWN_SCENARIO ||
-                     search->goal->id.type == FAILURE_EXPECTATION);
+    if (search->part != OWN_RULE) {
+        note_failure(&search->findings->other, failure,
+                     search->part != OWN_SCENARIO ||
+                         search->goal->id.type == FAILURE_EXPECTATION);
+    }
     for (size_t i = 0; i < search->findings->count; i++) {
         struct finding *finding = &search->findings->items[i];
         if (failure->examined.is_done && may_show(search, failure, finding)) {
-            match(failure, finding);
+            match(search, failure, finding);
         }
     }
 }
@@ -348,6 +359,25 @@ static bool run_scenario_of(struct search *search,
     return item.path != NULL && run_items(search, &item, 1);
 }
 
+/* A run is traced only to its first broken rule. If the other build breaks the
+ * finding's rule too, but after another, only a run without that shows where.
+ */
+static bool run_rule_of(struct search *search, const struct finding *finding,
+                        struct seeds seeds)
+{
+    if (finding->result != TEST_DEVIATES ||
+        decision_has_old_cause(search->findings, finding) ||
+        !has_rules_of(&search->findings->other, finding)) {
+        return true;
+    }
+    struct plan_item item = tracer_item_until_rule(
+        search->tracer, &finding->example, finding->id.rule, seeds);
+
+    search->part = OWN_RULE;
+    search->goal = finding;
+    return item.path != NULL && run_items(search, &item, 1);
+}
+
 static bool run_wider_search(struct search *search, const struct finding *goal,
                              uint64_t least_runs)
 {
@@ -416,15 +446,22 @@ static bool search_for(struct search *search, struct finding *finding)
     /* This takes few runs, and can make the search needless. */
     bool good = !lacks_own_rate(search, finding) ||
                 own_rate_compare(search->reference, search->tracer, finding);
-    if (good && !is_explained(search, finding) && !has_risen(search, finding)) {
-        enum own_rate rate = OWN_RATE_UNKNOWN;
+    bool is_open =
+        !is_explained(search, finding) && !has_risen(search, finding);
+    enum own_rate rate = OWN_RATE_UNKNOWN;
+    if (good && is_open) {
         good = run_scenario_of(search, finding, (struct seeds){1, n_runs}) &&
                weigh_stall(search, finding, n_runs, &rate);
-        if (good && !is_explained(search, finding) &&
-            !search->has_searched_widely) {
-            good = run_wider_search(search, finding, n_runs) &&
-                   weigh_stall(search, finding, n_runs, &rate);
-        }
+    }
+
+    uint64_t seed = finding->example.run.seed;
+    good = good && run_rule_of(search, finding, (struct seeds){seed, seed}) &&
+           run_rule_of(search, finding, (struct seeds){1, n_runs});
+
+    if (good && is_open && !is_explained(search, finding) &&
+        !search->has_searched_widely) {
+        good = run_wider_search(search, finding, n_runs) &&
+               weigh_stall(search, finding, n_runs, &rate);
     }
     finding->other.is_searched = good;
     return good;

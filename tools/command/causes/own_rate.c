@@ -38,11 +38,8 @@ static bool has_signature(const struct outcome *outcome, uint64_t signature)
 {
     const struct failed_run *run;
     for (size_t i = 0; (run = outcome_failure_at(outcome, i)) != NULL; i++) {
-        const struct signatures all = identity_all_signatures(run);
-        for (size_t k = 0; k < all.count; k++) {
-            if (all.items[k] == signature) {
-                return true;
-            }
+        if (identity_has_signature(run, signature)) {
+            return true;
         }
     }
     return false;

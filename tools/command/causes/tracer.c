@@ -1,5 +1,6 @@
 #include "tools/command/causes/tracer.h"
 
+#include <cjson/cJSON.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -8,6 +9,7 @@
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "sim/scenario/expand.h"
+#include "tools/command/cli/json_tree.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/failure/guilty_place.h"
@@ -187,6 +189,29 @@ struct plan_item tracer_item_of_example(const struct tracer *tracer,
         return (struct plan_item){.path = NULL};
     }
     struct plan_item item = tracer_item_of_text(tracer, text, seeds);
+    free(text);
+    return item;
+}
+
+struct plan_item tracer_item_until_rule(const struct tracer *tracer,
+                                        const struct finding_example *example,
+                                        const char *rule, struct seeds seeds)
+{
+    char *whole =
+        tracer_scenario_of(tracer, example, example->run.continuation);
+    cJSON *tree = whole != NULL ? cJSON_Parse(whole) : NULL;
+    free(whole);
+    if (tree == NULL) {
+        return (struct plan_item){.path = NULL};
+    }
+    cJSON_DeleteItemFromObject(tree, "only_rule");
+    cJSON_AddStringToObject(tree, "only_rule", rule);
+    char *text = json_print(tree);
+    cJSON_Delete(tree);
+
+    struct plan_item item =
+        tracer_item_of_file(tracer, scratch_write(tracer->scratch, rule, text));
+    item.request.seeds = (struct option_seeds){.given = true, .range = seeds};
     free(text);
     return item;
 }

@@ -1,12 +1,9 @@
 #include "tools/command/causes/witness.h"
 
-#include <cjson/cJSON.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "tools/command/cli/json_tree.h"
-#include "tools/command/cli/scratch.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/jobs/driver.h"
 
@@ -56,38 +53,13 @@ static void take_run(struct plan *self, const struct plan_batch *batch,
     findings_add(run->found, witness);
 }
 
-/* Returns the origin's scenario with "only_rule", to be freed; or NULL. */
-static char *scenario_until(const struct tracer *tracer,
-                            const struct finding_example *origin,
-                            const char *rule)
-{
-    char *whole = tracer_scenario_of(tracer, origin, origin->run.continuation);
-    cJSON *tree = whole != NULL ? cJSON_Parse(whole) : NULL;
-    free(whole);
-    if (tree == NULL) {
-        return NULL;
-    }
-    cJSON_DeleteItemFromObject(tree, "only_rule");
-    cJSON_AddStringToObject(tree, "only_rule", rule);
-    char *text = json_print(tree);
-    cJSON_Delete(tree);
-    return text;
-}
-
 static void find_witness(const struct tracer *tracer,
                          const struct finding *origin, const char *rule,
                          struct findings *found)
 {
-    char *text = scenario_until(tracer, &origin->example, rule);
-    if (text == NULL) {
-        return;
-    }
     uint64_t seed = origin->example.run.seed;
-    struct plan_item item =
-        tracer_item_of_file(tracer, scratch_write(tracer->scratch, rule, text));
-    item.request.seeds =
-        (struct option_seeds){.given = true, .range = {seed, seed}};
-    free(text);
+    struct plan_item item = tracer_item_until_rule(
+        tracer, &origin->example, rule, (struct seeds){seed, seed});
 
     struct witness_run run = {tracer_plan(tracer), origin, rule, found};
     run.plan.items = &item;

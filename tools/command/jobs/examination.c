@@ -277,7 +277,7 @@ static struct examined compare(const struct failed_run *failure,
                                      .is_alike =
                                          identity_compare(&here, &there) == 0};
         }
-        if (identity_signature(run) == identity_signature(failure) ||
+        if (identity_has_signature(run, identity_signature(failure)) ||
             failed_run_shares_misses(failure, run)) {
             result.is_only_here = false;
             result.is_alike = true;
