@@ -15,7 +15,7 @@ struct tense {
 };
 
 static const struct tense present_tense = {"no node reaches any other",
-                                           "it causes a split into ",
+                                           "by itself, it causes a split into ",
                                            "no message passes"};
 static const struct tense past_tense = {"no node reached any other",
                                         "the network was split into ",

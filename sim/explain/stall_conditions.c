@@ -280,7 +280,8 @@ static void say_speeds(struct sim_text *text, const struct why_stall *stall)
         sim_traffic_of(stall->rec, SIM_NONE, SIM_NONE, stall->time);
     say_losses(text, &traffic);
     if (traffic.mean_us >= notable_us) {
-        why__say(text, "a message took %s on average",
+        why__say(text,
+                 "a message took %s on average until its receiver handled it",
                  sim_seconds(traffic.mean_us).text);
     }
     if (stall->symptom->stalls && stall->leader == SIM_NONE &&

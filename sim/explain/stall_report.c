@@ -168,6 +168,16 @@ static bool is_of_scenario(enum sim_symptom_kind kind)
            kind == SIM_SYMPTOM_NO_VIOLATION;
 }
 
+/* The time may end at a deadline, although the faults and the run go on. */
+static void say_period(struct sim_text *text, const struct why_stall *stall)
+{
+    if (!stall->symptom->stalls && sim_length_us(stall->time) > 0) {
+        why__say(text, "what follows covers only the time from %s to %s",
+                 sim_seconds(stall->time.from_us).text,
+                 sim_seconds(stall->time.until_us).text);
+    }
+}
+
 static void tell(const struct why_stall *stall, char *text, size_t size)
 {
     assert(size > 0);
@@ -175,6 +185,7 @@ static void tell(const struct why_stall *stall, char *text, size_t size)
     struct sim_text lines = {0};
     sim_text_put(&lines, "");
     if (is_of_nodes) {
+        say_period(&lines, stall);
         why__say_conditions(&lines, stall);
     }
     if (!is_of_nodes || (!stall->symptom->stalls && !lacks_majority(stall))) {

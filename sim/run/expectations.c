@@ -134,9 +134,9 @@ static void add_progress(struct sim_text *text,
                          const struct sim_simulation *simulation)
 {
     const struct sim_progress *progress = &simulation->progress;
-    sim_text_add(text, "%s for a test write took %s%s",
+    sim_text_add(text, "%s%s for a test write took %s",
+                 progress->n_reached > 1 ? "the longest of " : "",
                  sim_count(progress->n_reached, "wait").text,
-                 progress->n_reached > 1 ? "at most " : "",
                  sim_seconds_cut(progress->longest_us, 3).text);
     if (progress->broken_us > 0) {
         sim_text_add(text, "; the %s with faults %sdo not count",

@@ -12,9 +12,9 @@
   time, s step node
   To see the whole run: raftsim run ../scenarios/lease-beyond-drift.json --seed 1 --trace -
   $ unwrap <out | pick -o -e '1 becomes leader of term 1 with an empty log, elected' \
-  >   -e '-- isolate: 1 \(4 links\) \(/faults/1\), until [0-9.]+ s: it causes a split' -e 'already leads term 2' | uniq
+  >   -e '-- isolate: 1 \(4 links\) \(/faults/1\), until [0-9.]+ s: by itself, it causes a split' -e 'already leads term 2' | uniq
   1 becomes leader of term 1 with an empty log, elected
-  -- isolate: 1 (4 links) (/faults/1), until 3.000000 s: it causes a split
+  -- isolate: 1 (4 links) (/faults/1), until 3.000000 s: by itself, it causes a split
   already leads term 2
   $ pick -A 1 --no-group-separator '^(What was violated|The property says|The rule$)' <out
   What was violated, in step 3114

@@ -68,7 +68,7 @@ Only the timeline of the script and the expectations may make a pass longer. The
   $ scenario "\"expect\": {\"during\": [$(times 16 '{"from": "0s", "until": "1s", "commits_at_least": 9999}')]}" >s.json
   $ fits raftsim run s.json; pick 'more lines' <out
   FAILED: an expectation was not met To reproduce To explain
-  ... and 4 more lines
+  ... and 5 more lines
   $ raftsim run s.json --details | pick -c '^/expect'
   16
   [1]
@@ -94,8 +94,8 @@ Only the timeline of the script and the expectations may make a pass longer. The
     hash                  4eb669cd8301bf57
     The same seed gives this run and this hash. --details prints more.
   Expectations:
-    progress_within 10s: 3 waits for a test write took at most 0.282 s; the
-      0.500 s with faults do not count
+    progress_within 10s: the longest of 3 waits for a test write took 0.282 s;
+      the 0.500 s with faults do not count
   
   AS EXPECTED (raftsim's built-in Raft)
   $ raftsim run s.json --double-check 1 | grep -v 'double check' | diff - out

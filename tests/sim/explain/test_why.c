@@ -325,9 +325,9 @@ Test(why, a_fault_is_reported_with_its_end)
                  &broken_ignores_candidates_log.base, 1, 24);
     cr_expect_not_null(
         why_line(&reported.story,
-                 "partition: (6 links) (/faults/2), until 0.040000 s: it "
-                 "causes a split into 1, 2 | 3; no client reaches 3; no "
-                 "client hears 3"));
+                 "partition: (6 links) (/faults/2), until 0.040000 s: by "
+                 "itself, it causes a split into 1, 2 | 3; no client reaches "
+                 "3; no client hears 3"));
     sim_why_story_free(&reported.story);
 }
 

@@ -555,6 +555,12 @@ Test(missed, the_last_change_of_the_members_is_reported)
 Test(missed, what_keeps_a_node_from_leading_is_reported)
 {
     static const struct diagnosis_case cases[] = {
+        {.body = "'duration': '4s', 'faults': [{'at': '1s', 'pause': 'all', "
+                 "'for': '2s'}], 'expect': {'during': [{'from': '1s', "
+                 "'new_leader_within': '1s'}]}",
+         .says = {"What follows covers only the time from 1.000000 s to "
+                  "2.000000 s"},
+         .lines = {"pause: node 1"}},
         {.body =
              "'duration': '8s', 'faults': [{'at': '0s', 'expire_timer': 1}, "
              "{'at': '1s', 'pause': 3}, "
