@@ -139,9 +139,8 @@ char *test_attack_append(const char *base, uint64_t seed,
         }
     }
     struct sim_text description = {0};
-    sim_text_add(&description,
-                 "%s An attack begins at %s: ", scenario->description,
-                 sim_seconds(from_us).text);
+    sim_text_add(&description, "%s An attack begins at %s, with this plan: ",
+                 scenario->description, sim_seconds(from_us).text);
     add_with_nodes(&description, json_text_or_empty(plan, "description"),
                    violation->node, rival_node);
     put(tree, "description", cJSON_CreateString(description.bytes));
