@@ -38,7 +38,7 @@ Test(attacks, the_steps_and_the_end_count_from_the_violation)
 
 Test(attacks, the_description_has_the_nodes_of_the_run)
 {
-    expect_part(append_to("\"nodes\": 3", 1), "s: Node 2, node 3.");
+    expect_part(append_to("\"nodes\": 3", 1), "plan: Node 2, node 3.");
 }
 
 Test(attacks, each_other_node_is_the_rival_in_turn)
