@@ -160,7 +160,7 @@ This library waits for ever in a worker that looks for the guilty line.
   UNDECIDED
   [1]
 
-## Shards give the verdict of one test or sweep (all)
+## Shards give the verdict of one test or sweep (long)
 
   $ build old "$old_votes"; build same "$old_votes; $jitter"; build new "$old_votes; $jitter; $half_wins"
   $ both() {
@@ -181,7 +181,7 @@ This library waits for ever in a worker that looks for the guilty line.
   $ refused raftsim merge 1.json 2.json
   raftsim: 2.json: it had another --against than the other reports; give all shards the same
 
-## A shard does not stop at a failure that another shard could show to be old (all)
+## A shard does not stop at a failure that another shard could show to be old (long)
 
 It does stop if both builds take the same steps up to the guilty one.
 
@@ -195,7 +195,7 @@ It does stop if both builds take the same steps up to the guilty one.
   1 run
   [1]
 
-## A cause that the other build has only in other scenarios is old, and a new one is decided at once (all)
+## A cause that the other build has only in other scenarios is old, and a new one is decided at once (long)
 
 The old build fails only with one node, and the new one also with more. A second assertion is new.
 
@@ -217,7 +217,7 @@ The old build fails only with one node, and the new one also with more. A second
   FAILED: 1 cause in 1 run
   [3]
 
-## A second place that breaks a rule in the same way is new, also after a change of timing (all)
+## A second place that breaks a rule in the same way is new, also after a change of timing (long)
 
   $ grant_to() {
   >   echo "s/static void on_request_vote/static void $1(struct raft *raft, uint32_t id)\n{\n    raft->voted_for = id;\n}\n&/
@@ -234,7 +234,7 @@ The old build fails only with one node, and the new one also with more. A second
   FAILED
   [1]
 
-## A newly broken rule is the failure, and not the old violation after it (all)
+## A newly broken rule is the failure, and not the old violation after it (long)
 
   $ late='s/raft->voted_for == 0 ||/raft->term > 20 || &/'
   $ deaf='s/^    if (message->term > raft->term) {/    if (message->term > raft->term \&\& message->type != APPENDED) {/'
@@ -419,7 +419,7 @@ The other build's runs that miss both count in the rate of each.
   FAILED
   [1]
 
-## A sweep that stops early knows what the other build misses in its later seeds (all)
+## A sweep that stops early knows what the other build misses in its later seeds (long)
 
   $ any_log='s/is_up_to_date(raft, request))/true)/'
   $ build old "$any_log; $jitter"; build new "$any_log"

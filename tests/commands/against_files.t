@@ -82,7 +82,7 @@ A copy that the commit has not changed is no evidence.
   warning: --against names the build under test,
   PASSED
 
-## Python must not import this build's package for the other (all)
+## Python must not import this build's package for the other (long)
 
   $ [ -z "$(left_out platform)" ] || exit 80
   $ project() {

@@ -23,7 +23,7 @@ Each safety rule has an attack that is known to work.
   $ attack commit_within_request
   commit_within_request: [1] UNSAFE "commit_within_request"
 
-## The template is unsafe whichever rule it breaks (all)
+## The template is unsafe whichever rule it breaks (long)
 
 A step breaks at most one rule, so the explanation may name one that the same change breaks earlier.
 

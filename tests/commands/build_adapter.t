@@ -54,7 +54,7 @@ A build that fails leaves no adapter.
   new.so
   old
 
-## Each build of etcd's library is one file, also inside its checkout (all)
+## Each build of etcd's library is one file, also inside its checkout (long)
 
   $ slow
   $ checkout etcd 'my etcd'

@@ -31,7 +31,7 @@ The jobs of tools/ci, on small repositories. tests/machine/bare.sh also runs the
   exit code 1
   exit code 1
 
-## The first push of a branch fails only for a defect of that branch (all)
+## The first push of a branch fails only for a defect of that branch (long)
 
   $ add_raft && add_defect && commit defect
   $ git checkout -qb harmless && sed -i '1i /* A comment. */' raft.c && commit comment
@@ -122,7 +122,7 @@ Each service names the default branch in its own way.
   $ base link true link.py
   link.py is outside the repository
 
-## The earlier node in Go is used if it compiles (all)
+## The earlier node in Go is used if it compiles (long)
 
   $ command -v go >/dev/null || exit 80
   $ cp -R "$top/tests/nodes/lab/." . && commit correct

@@ -40,7 +40,7 @@ A scenario that does not ask for the promises gets the time that it gives.
   $ outcome --portable --set workload.rate=100/s
   as_expected after 20 s or more
 
-## It may need many rounds for each entry, as long as the follower gets them (all)
+## It may need many rounds for each entry, as long as the follower gets them (long)
 
 Node 3 needs many uncommitted entries before the next commit. Only one request in 200 has an entry for it, or in the second run none.
 
@@ -110,7 +110,7 @@ Its campaigns depose one leader after the other, and each new leader might need 
   "virtual_time_us":5400000
   [1]
 
-## A flood of bytes is a livelock, also while new leaders commit their no-ops (all)
+## A flood of bytes is a livelock, also while new leaders commit their no-ops (long)
 
   $ large() { raftsim run test/large-values --portable --node "$@" --json --brief --seeds 1..1; }
   $ raft 's/^                request = json.loads(line)/                if len(line) > 1 << 18: return\n&/
@@ -129,7 +129,7 @@ also send its whole log with each heartbeat.
   $ large threaded.py | members verdict
   "verdict":"as_expected"
 
-## A flood that cannot be judged leaves the run undecided (all)
+## A flood that cannot be judged leaves the run undecided (long)
 
 The template does not tell how long it may sleep. Here it refuses long requests, and its leader
 repeats them at once.

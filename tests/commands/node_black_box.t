@@ -141,7 +141,7 @@ A black box shows nothing but the results of its service. complete.py is one wit
   $ says 'This is a black box' <out
   This is a black box
 
-## test does not pass one that serves only when the faults are over (all)
+## test does not pass one that serves only when the faults are over (long)
 
   $ raftsim test --runs 66 -qv --node "$box late" >out
   [1]

@@ -176,7 +176,7 @@ A snapshot of a no-op that only the leader has is still a failure.
   commits by counting replicas only an entry of its own term
   $ raftsim view found/figure-8-*[0-9].json --node './lab figure-8' -o run.html >/dev/null 2>&1; test -s run.html
 
-## Figure 8 is still there after shrinking, however far that gets (all)
+## Figure 8 is still there after shrinking, however far that gets (long)
 
   $ built; finds figure-8 figure-8 1 >/dev/null
   [1]

@@ -78,7 +78,7 @@ The scenario's requests are not sent, because the file has no `client`.
   and its end 1 True before it
   [1]
 
-## A finding is saved, shrunk, replayed and explained (all)
+## A finding is saved, shrunk, replayed and explained (long)
 
   $ alone "$(program check)" "$stale"; raftsim test --node mine.json --runs 1 -q 2>&1 | pick -o '^UNSAFE: Client program 1: the key|^FAILED: 1 cause'
   UNSAFE: Client program 1: the key

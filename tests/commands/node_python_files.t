@@ -203,7 +203,7 @@ The count may also be in another file.
   IgnoresSyncError: a property was violated
   SqliteOneThread: the program crashed
 
-## Their correct twins pass the same runs (all)
+## Their correct twins pass the same runs (long)
 
   $ for storage in Whole Journal Segments Mapped Sqlite SqliteRollback; do
   >   verdict $storage test/unsynced; verdict $storage test/files

@@ -283,7 +283,7 @@ After many right values, that is the server's defect.
   FAILED: linearizability was violated
   [1]
 
-## 'raftsim test' finds each defect of the service in its first runs (all)
+## 'raftsim test' finds each defect of the service in its first runs (long)
 
   $ for defect in deposed_read follower_read dirty_read early_ok; do
   >   DEFECT=$defect raftsim test -q --runs 10 --stop-after 1 --no-shrink --node ./store.py >out 2>&1

@@ -1,6 +1,6 @@
 Quiet runs, and the event by which they crash a node at each sync. tests/search has the defects that they find.
 
-## The library survives each combination, and keeps the rules (all)
+## The library survives each combination, and keeps the rules (long)
 
   $ raftsim sweep test/quiet --seeds 1..10164 --rules -q | tail -n 1
   PASSED: 10164 runs (raftsim's built-in Raft)

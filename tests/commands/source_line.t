@@ -226,7 +226,7 @@ Node 3 campaigns on, and shows each new term a step before its role.
   $ DEFECT=even_majority raftsim explain --node threaded.py $churn | pick -o 'Guilty step: .*|In the source'
   Guilty step: Node 2 commits without a majority
 
-## The verdict, its JSON and JUnit, GitHub and a merged report have that line (all)
+## The verdict, its JSON and JUnit, GitHub and a merged report have that line (long)
 
   $ raft 's/self.commit = index/&  # <b>\x1b[31m/'; export DEFECT=even_majority
   $ GITHUB_ACTIONS=true raftsim test --node threaded.py --runs 2 -j 1 --set host.preempts=false -qv --json v.json --junit v.xml >out

@@ -292,7 +292,7 @@ This one saves no vote while it is the only voter.
   FAILED: 1 cause in 2 runs
   An attack on the runs that broke one_vote did harm
 
-## An attack that begins at the breach is an ordinary failure (all)
+## An attack that begins at the breach is an ordinary failure (long)
 
 This one commits entries of older terms by counting. Its empty entry follows them within a round trip.
 On five nodes, no attack on a new cluster does the harm first.

@@ -75,7 +75,7 @@ What a verdict of `raftsim test` rests on, and when it is printed.
   Repeat: raftsim run swarm --seed 1 --node ./logged-twice.so --portable
   [1]
 
-## The cause is printed before shrinking begins (all)
+## The cause is printed before shrinking begins (long)
 
 The node notes what has been printed when it is started for shrinking, whose folder is made first.
 
