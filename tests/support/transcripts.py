@@ -10,7 +10,7 @@ A title that ends in "(all)" or "(long)" names the option of tools/test that run
 case, and --quick leaves such cases out. Mark a case "(all)" if it takes over a third of
 a processor second, or needs Go or another package that only --all installs. A commit is
 not tested with the cases that are marked "(long)", so use that only if it takes over 15
-processor seconds, as --times shows. With `effort`, --all runs a smaller version of it.
+processor seconds, as --times shows. With `effort`, a case can be smaller in --all.
 
 - raftsim and the mutants are on the PATH. ../scenarios, ../tests, ../tools and ../build
   lead to these folders. python3 is the one that runs this script, which is usually the
