@@ -129,3 +129,12 @@ Without debug information, the address tells them apart.
   crashed: panic in main.go:N|node 1
   crashed: panic in main.go:N|node 1
   crashed: fatal error at main.go:N|node 1
+
+## A hang has its stack although the caller blocks signals, as perf does (all)
+
+  $ cp ../tools/nodes/python/example/*.py .
+  $ sed -i 's/^    def on_request_vote.*/&\n        for _ in iter(int, 1): pass/' my_raft.py
+  $ scenario >three.json
+  $ RAFTSIM_STEP_SECONDS=1 env --block-signal raftsim run three.json --node my_node.py 2>&1 | pick -o 'for _ in iter' | uniq
+  for _ in iter
+  [3]

@@ -71,11 +71,22 @@ static void keep_freed_memory(void)
 #endif
 }
 
+/* Workers and nodes inherit the signals that the caller has blocked, and need
+ * some of them to report a hang. */
+static void set_up_signals(void)
+{
+    signal(SIGXFSZ, SIG_IGN); /* a file that grows too large is an error */
+    signal(SIGCHLD, SIG_DFL); /* ignored, it hides how a child has ended */
+
+    sigset_t none;
+    sigemptyset(&none);
+    sigprocmask(SIG_SETMASK, &none, NULL);
+}
+
 int main(int argc, char **argv)
 {
     keep_freed_memory();
-    signal(SIGXFSZ, SIG_IGN); /* a file that grows too large is an error */
-    signal(SIGCHLD, SIG_DFL); /* ignored, it hides how a child has ended */
+    set_up_signals();
     enum exit_code code = node_prepare_process(argv)
                               ? run_named_command(argc, argv)
                               : EXIT_BAD_INPUT;
