@@ -77,7 +77,7 @@ With 0.22, node 3 has a snapshot due when one message brings it a change of memb
   $ raftsim run libraft/dies/failed-install --set workload.stop=null --node libraft | pick -o '^AS EXPECTED'
   AS EXPECTED
 
-## The shipped baseline keeps the test of 0.15 green, although its runs go on after known breaches (long)
+## The shipped baseline keeps the test of 0.15 green, although its runs go on after known breaches (all)
 
 A sanitizer would report the library's double free of libraft/dies/failed-writes.
 

@@ -203,8 +203,9 @@ The count may also be in another file.
   IgnoresSyncError: a property was violated
   SqliteOneThread: the program crashed
 
-## Their correct twins pass the same runs (long)
+## Their correct twins pass the same runs (all)
 
+  $ seeds=$(effort 1 '1 2 3')
   $ for storage in Whole Journal Segments Mapped Sqlite SqliteRollback; do
   >   verdict $storage test/unsynced; verdict $storage test/files
   > done | uniq

@@ -123,7 +123,7 @@ A run that breaks a rule and misses an expectation needs both waivers.
   FAILED: the rule majority_elects was broken
   ALLOWED
 
-## A waived rule does not hide a later one (long)
+## A waived rule does not hide a later one (all)
 
   $ build 's/is_majority(raft, votes)/votes > 1/; s/message->term > raft->term/& \&\& message->type != APPENDED/'
   $ echo '{"nodes": 5, "duration": "3s", "faults": [{"at": "1s", "isolate": "leader", "for": "1s"}]}' >s.json
@@ -165,7 +165,7 @@ With --against, a waiver does not make an old defect new, and it excuses only it
   FAILED
   [1]
 
-## A rule is compared with the other build wherever its run breaks it (long)
+## A rule is compared with the other build wherever its run breaks it (all)
 
 `votes` and `terms` break one rule each. `moved` breaks the rule of `terms` on another input.
 
