@@ -74,13 +74,14 @@ static void say_limits_of_clients(struct sim_text *text,
 
     if (expired > 0 && 2 * expired >= begun) {
         why__say(text,
-                 "%" PRIu64 " of %s found their sessions closed, and "
-                 "\"max_sessions\" is %" PRIu32,
+                 "in this run, %" PRIu64 " of %s found their sessions closed, "
+                 "and \"max_sessions\" is %" PRIu32,
                  expired, sim_count(begun, "command").text,
                  options_of(stall, stall->leader)->max_sessions);
     } else if (counts.given_up > 0 && 2 * counts.given_up >= begun) {
         why__say(text,
-                 "clients gave up %" PRIu64 " of %s, each after %s "
+                 "in this run, clients gave up %" PRIu64
+                 " of %s, each after %s "
                  "(\"give_up\")",
                  counts.given_up, sim_count(begun, "command").text,
                  sim_duration(workload->give_up_us).text);

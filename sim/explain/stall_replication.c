@@ -17,12 +17,19 @@
 /* A leader usually has fewer messages in flight to a follower. */
 #define MANY_IN_FLIGHT 32u
 
+/* Returns the words that begin a count which leaves out the other roles. */
+static const char *as_leaders(const struct sim_set *nodes)
+{
+    return sim_set_count(nodes) > 1 ? "as leaders, " : "as leader, ";
+}
+
 /* --- requests ------------------------------------------------------------- */
 
 /* The requests of one kind, summed over the nodes that got any. */
 struct requests {
     struct sim_set nodes;
     struct sim_request_activity sum;
+    bool is_of_leaders; /* Requests to a node in another role are left out. */
 };
 
 static void add_requests(struct requests *all, uint32_t node,
@@ -62,7 +69,9 @@ static void say_requests(struct sim_text *text, const struct requests *requests,
     } else if (sum->accepted > 0 || verb != NULL) {
         result = sim_phrase(", and %s", accepted.text);
     }
-    why__say(text, "%s got %s%s", sim_rec_nodes(&requests->nodes).text,
+    why__say(text, "%s%s got %s%s",
+             requests->is_of_leaders ? as_leaders(&requests->nodes) : "",
+             sim_rec_nodes(&requests->nodes).text,
              why__amount(sum->asked, one, many).text, result.text);
 }
 
@@ -74,9 +83,10 @@ static bool misses_reads(const struct sim_symptom *symptom)
 
 static void say_clients(struct sim_text *text, const struct why_stall *stall)
 {
-    struct requests commands = {.sum.asked = 0};
+    bool is_of_leaders = sim_activity_counts_only_leaders(stall->traits);
+    struct requests commands = {.is_of_leaders = is_of_leaders};
     /* The commands of the nodes that accepted none. */
-    struct requests vain = {.sum.asked = 0};
+    struct requests vain = {.is_of_leaders = is_of_leaders};
     struct requests reads = {.sum.asked = 0};
     struct requests changes = {.sum.asked = 0};
     struct requests transfers = {.sum.asked = 0};
@@ -184,9 +194,10 @@ static void say_growth(struct sim_text *text, const struct why_stall *stall)
         if (appended.count == 0 && stall->leader != SIM_NONE) {
             sim_set_add(&appended.nodes, stall->leader);
         }
-        why__say(
-            text, "%s appended %s, and %s", sim_rec_nodes(&appended.nodes).text,
-            why__amount(appended.count, "entry", "entries").text, commits.text);
+        why__say(text, "%s%s appended %s, and %s", as_leaders(&appended.nodes),
+                 sim_rec_nodes(&appended.nodes).text,
+                 why__amount(appended.count, "entry", "entries").text,
+                 commits.text);
     }
 }
 

@@ -21,6 +21,11 @@ sim_activity_link(const struct sim_activity *activity, uint32_t from,
     return &activity->links[position_of_link(activity, from, to)];
 }
 
+bool sim_activity_counts_only_leaders(const struct sim_traits *traits)
+{
+    return !traits->hides_role && !traits->serves_writes;
+}
+
 static void count_request(struct sim_request_activity *requests,
                           const struct rec_record *r)
 {
@@ -62,7 +67,7 @@ static void count_step(struct sim_activity *activity,
     bool led = before.role == SIM_LEADER;
     bool leads = r->view.role == SIM_LEADER;
 
-    count_input(node, r, led || traits->hides_role || traits->serves_writes);
+    count_input(node, r, led || !sim_activity_counts_only_leaders(traits));
     /* A program's half-made changes can show one campaign twice. */
     if (sim_campaign_begins(rec, record) &&
         (hard.term != node->campaign_term || !traits->exempt.interleaving)) {

@@ -163,3 +163,28 @@ The leader sends node 3 nothing but its refusals of votes, and does not adopt th
   "reason":"node_paused"
   $ reason 200ms '"pause": "leader", "for": "1ms"'
   "reason":"disk"
+
+## A count that leaves out what a node got as follower says so (all)
+
+Node 1 is replaced as leader, and then refuses commands and appends its successor's entries.
+
+  $ scenario '"faults": [{"at": "0s", "expire_timer": 1}, {"at": "500ms", "transfer": 2}], "expect": {"commits_at_most": 1}' >s.json
+  $ raftsim run s.json | counted -i '(as leaders?, )?nodes? [0-9 and]+ (got|appended) [0-9]+ (commands|entries)'
+  As leaders, nodes 1 and 2 got N commands
+  As leaders, nodes 1 and 2 appended N entries
+  [1]
+
+A black box does not show when it leads, so all its commands count.
+
+  $ scenario '"workload": {"clients": 1, "rate": "5/s", "operations": {"set": 1}}, "expect": {"answers_at_least": 99}' >s.json
+  $ raftsim run s.json --node 'python3 -S ../tests/nodes/complete.py black-box' |
+  >   unwrap | pick -io '(as leaders?, )?nodes 2 and 3 got'
+  Nodes 2 and 3 got
+  [1]
+
+## A count of the whole run says so in the report of a window
+
+  $ scenario '"workload": {"give_up": "30ms", "delay": "20ms"}, "expect": {"during": [{"from": "900ms", "answers_at_least": 99}]}' >s.json
+  $ raftsim run s.json | counted -i '(in this run, )?clients gave up [0-9]+ of [0-9]+'
+  In this run, clients gave up N of N
+  [1]

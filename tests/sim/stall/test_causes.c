@@ -54,9 +54,10 @@ Test(missed_causes, what_is_too_slow_is_reported_with_its_metrics)
              "'duration': '10s', 'network': {'delay': '20ms'}, 'workload': "
              "{'clients': 8, 'rate': '100/s', 'give_up': '35ms', 'operations': "
              "{'set': 1}}, 'expect': {'answers_at_least': 500}",
-         .says = {"A message took # s on average",
-                  "Clients gave up # of # commands, each after 35ms "
-                  "(\"give_up\")"}},
+         .says =
+             {"A message took # s on average",
+              "In this run, clients gave up # of # commands, each after 35ms "
+              "(\"give_up\")"}},
         {.body = "'duration': '16s', 'snapshots': {'every': 100}, 'network': "
                  "{'links': [{'from': [1, 2], 'to': 3, 'bandwidth': "
                  "'20KB/s'}]}, 'workload': {'clients': 8, 'rate': '200/s', "
@@ -205,7 +206,7 @@ Test(missed_causes, what_a_node_is_and_what_counts_is_reported)
                  "{'received': 'timeout_now', 'to': 2}, 'crash': 1}]",
          .says =
              {"The network lost every timeout_now, # in all",
-              "Node 1 got # commands, accepted # and refused #",
+              "As leader, node 1 got # commands, accepted # and refused #",
               "Node 1 got 1 request to transfer leadership, and accepted #"},
          .lines = {"request: transfer 2"}},
         {.body = "'duration': '5s', 'workload': {'clients': 2, 'rate': 'max', "
@@ -307,7 +308,8 @@ Test(missed_causes, a_voter_that_never_answered_is_reported)
              "{'during': [{'from': '2100ms', 'commits_at_least': 50}]}",
          .says = {"From # s to # s, no message passed from 3, 4, 5 to 1",
                   "Nodes 1, 2, 3, 4 and 5 got # reads, and answered none",
-                  "Node 1 appended # entries, and no entry was committed",
+                  "As leader, node 1 appended # entries, and no entry was "
+                  "committed",
                   "Node 1 has not committed entry # of term 1, which node 2 "
                   "acknowledged to it",
                   "As leader, node 1 sent # heartbeats and # requests with "
@@ -396,7 +398,8 @@ Test(missed_causes, a_leader_that_is_idle_or_waits_is_reported)
                  "1}}, 'faults': [{'at': '0s', 'expire_timer': 1}], 'expect': "
                  "{'during': [{'from': '200ms', 'commits_at_least': 50}]}",
          .says = {"No command reached a leader",
-                  "Node 1 appended no entry, and no entry was committed"}},
+                  "As leader, node 1 appended no entry, and no entry was "
+                  "committed"}},
         {.body = "'duration': '500ms', 'raft': {'check_quorum': false}, "
                  "'faults': [{'at': '0s', 'expire_timer': 1}, {'at': '100ms', "
                  "'cut': {'from': [2, 3], 'to': 1}}], 'expect': {'during': "
@@ -555,8 +558,9 @@ Test(missed_causes, a_single_command_is_counted)
                  "[{'at': '0s', 'expire_timer': 1}, {'at': '900ms', 'propose': "
                  "{'to': 1, 'key': 'k', 'value': 'v'}}], 'expect': {'during': "
                  "[{'from': '200ms', 'commits_at_least': 5}]}",
-         .says = {"Node 1 got 1 command, and accepted #",
-                  "Node 1 appended 1 entry, and 1 entry was committed"}},
+         .says =
+             {"As leader, node 1 got 1 command, and accepted #",
+              "As leader, node 1 appended 1 entry, and 1 entry was committed"}},
     };
     EXPECT_CASES(cases);
 }
@@ -647,8 +651,9 @@ Test(missed_causes, a_leader_that_gets_commands_is_not_said_to_get_none)
     static const struct diagnosis_case cases[] = {
         {.body = "'duration': '500ms', 'expect': {'progress_within': '1s'}",
          .type = &broken_refuses_clients.base,
-         .says = {"No node led for # s of that time",
-                  "Node 1 got # commands, accepted # and refused #"}},
+         .says =
+             {"No node led for # s of that time",
+              "As leader, node 1 got # commands, accepted # and refused #"}},
     };
     EXPECT_CASES(cases);
 }

@@ -66,13 +66,15 @@ Test(missed, a_leader_waits_in_vain)
               "Without \"check_quorum\"",
               "node 1 goes on leading even if it does not hear from a majority",
               "Nodes 2 and 3 never campaigned",
-              "Node 1 appended # entries, and no entry was committed",
+              "As leader, node 1 appended # entries, and no entry was "
+              "committed",
               "Node 1 got no acknowledgement of entry # of term 1"},
          .lines = {"becomes leader of term 1", "cut: "}},
         {.body = "'duration': '5s', 'workload': {'clients': 1, 'rate': "
                  "'60/s'}, 'expect': {'commits_at_least': 400}",
-         .says = {"Node 1 got # commands, and accepted #",
-                  "Node 1 appended # entries, and # entries were committed"},
+         .says = {"As leader, node 1 got # commands, and accepted #",
+                  "As leader, node 1 appended # entries, and # entries were "
+                  "committed"},
          .lines = {"becomes leader of term 1"}},
         {.body =
              "'duration': '5s', 'workload': {'clients': 1, 'rate': '60/s', "
@@ -222,8 +224,9 @@ Test(missed, too_many_leaders_terms_and_commits)
                    "its disk has finished no write since 1.96",
                    "becomes leader of term 2"}},
         {.body = "'duration': '2s', 'expect': {'commits_at_most': 1}",
-         .says = {"Node 1 got # commands, and accepted #",
-                  "Node 1 appended # entries, and # entries were committed"},
+         .says = {"As leader, node 1 got # commands, and accepted #",
+                  "As leader, node 1 appended # entries, and # entries were "
+                  "committed"},
          .lines = {"becomes leader of term 1"}},
     };
     EXPECT_CASES(cases);
@@ -414,7 +417,8 @@ Test(missed, what_slows_commits_is_reported)
                   "and connected"}},
         {.body = "'duration': '6s', 'faults': [{'at': '2s', 'crash': [2, 3], "
                  "'lost_writes': 'all', 'for': '300ms'}]",
-         .says = {"Node 1 appended # entries, and no entry was committed",
+         .says = {"As leader, node 1 appended # entries, and no entry was "
+                  "committed",
                   "Nodes 2 and 3 accepted none and rejected #",
                   "The last # requests to node 2 all follow entry # "
                   "of term 1, which it does not have"},
@@ -480,9 +484,9 @@ Test(missed, a_leader_has_nothing_to_do)
                  "'2.4s', 'commits_at_least': 15}]}",
          .says =
              {"From # s to # s, the network was split into 1, 2 | 3",
-              "Node 1 got # commands, accepted none and refused #",
+              "As leader, node 1 got # commands, accepted none and refused #",
               "Node 1 got 1 request to transfer leadership, and accepted #",
-              "Node 1 appended no entry, and no entry was committed",
+              "As leader, node 1 appended no entry, and no entry was committed",
               "As leader, node 1 sent # heartbeats and no entries to node 3"},
          .lines = {"request: transfer 3"}},
         {.body = "'duration': '6s', 'faults': [{'at': '2s', 'cut': {'from': "
@@ -491,7 +495,8 @@ Test(missed, a_leader_has_nothing_to_do)
                  "'commits_at_least': 100}]}",
          .says = {"Node 1 was cut off from clients from # s to # s",
                   "No command reached a leader",
-                  "Node 1 appended no entry, and no entry was committed"},
+                  "As leader, node 1 appended no entry, and no entry was "
+                  "committed"},
          .lines = {"cut: clients"}},
     };
     EXPECT_CASES(cases);
@@ -602,8 +607,9 @@ Test(missed, a_step_that_waits_in_vain_is_reported)
     static const struct diagnosis_case cases[] = {
         {.body = "'duration': '6s', 'faults': [{'when': {'committed': 2000}, "
                  "'crash': 1}]",
-         .says = {"Node 1 got # commands, and accepted #",
-                  "Node 1 appended # entries, and # entries were committed"},
+         .says = {"As leader, node 1 got # commands, and accepted #",
+                  "As leader, node 1 appended # entries, and # entries were "
+                  "committed"},
          .lines = {"becomes leader of term 1"}},
         {.body = "'duration': '6s', 'faults': [{'at': '1s', 'crash': 2}, "
                  "{'when': {'stored': 200, 'node': 2}, 'crash': 1}], 'expect': "
@@ -621,8 +627,9 @@ Test(missed, a_setting_that_is_in_the_way_is_named)
         {.body = "'duration': '6s', 'raft': {'max_sessions': 2}, 'workload': "
                  "{'clients': 12, 'rate': 'max', 'operations': {'set': 1}}, "
                  "'expect': {'answers_at_least': 3000}",
-         .says = {"# of # commands found their sessions closed, and "
-                  "\"max_sessions\" is 2"},
+         .says =
+             {"In this run, # of # commands found their sessions closed, and "
+              "\"max_sessions\" is 2"},
          .lines = {"becomes leader of term 1"}},
         {.body =
              "'duration': '8s', 'members': [{'node': 1, 'priority': 9}, 2, 3], "
@@ -753,9 +760,9 @@ Test(missed, limits_of_clients_and_leaders_are_named)
              "'duration': '6s', 'workload': {'clients': 8, 'rate': '100/s', "
              "'give_up': '30ms', 'operations': {'set': 1}}, 'network': "
              "{'delay': '20ms'}, 'expect': {'answers_at_least': 300}",
-         .says =
-             {"A message took # s on average",
-              "Clients gave up # of # commands, each after 30ms (\"give_up\")"},
+         .says = {"A message took # s on average",
+                  "In this run, clients gave up # of # commands, each after "
+                  "30ms (\"give_up\")"},
          .lines = {"becomes leader of term 1"}},
         {.body =
              "'duration': '6s', 'raft': {'max_uncommitted_bytes': 300}, "
@@ -763,7 +770,7 @@ Test(missed, limits_of_clients_and_leaders_are_named)
              "'operations': {'set': 1}}, 'expect': {'answers_at_least': 9000}",
          .says =
              {"Leaders put off # commands, and \"max_uncommitted_bytes\" is #",
-              "Node 1 got # commands, accepted # and refused #"},
+              "As leader, node 1 got # commands, accepted # and refused #"},
          .lines = {"becomes leader of term 1"}},
     };
     EXPECT_CASES(cases);
@@ -810,7 +817,8 @@ Test(missed, a_slow_way_to_a_node_is_named)
                   "2, 3 to 1",
                   "The network lost every read_request, # in all",
                   "Nodes 1, 2 and 3 got # reads, and answered #",
-                  "Node 1 appended no entry, and no entry was committed"},
+                  "As leader, node 1 appended no entry, and no entry was "
+                  "committed"},
          .lines = {"link: #% of read_request lost: 2->1, 3->1"}},
         {.body =
              "'duration': '10s', 'workload': {'clients': 1, 'rate': '1/s'}, "
