@@ -174,10 +174,12 @@ static void say_crashes(struct sim_text *text, const struct why_stall *stall)
 static void say_no_lasting_fault(struct sim_text *text,
                                  const struct why_stall *stall)
 {
+    /* The time of a stall begins after the last fault, in the same instant. */
+    uint64_t first_us = stall->time.from_us + stall->symptom->stalls;
     for (uint32_t at = stall->activity->end; at-- > stall->activity->first;) {
         const struct rec_record *r = sim_rec_get(stall->rec, at);
         if (r->kind == REC_EVENT && r->rare->event->kind == SIM_WORLD_FAULT &&
-            r->time_us > stall->time.from_us) {
+            r->time_us >= first_us) {
             struct sim_text fault = {0};
             why__describe_event(stall->rec, at, &fault);
             why__say(text, "no fault lasted, and the last one struck at %s: %s",
@@ -273,21 +275,21 @@ static void say_slow_nodes(struct sim_text *text, const struct why_stall *stall,
 
 static void say_speeds(struct sim_text *text, const struct why_stall *stall)
 {
-    const struct sim_node_options *raft =
-        &stall->observer->cluster->scenario->raft;
-    uint64_t notable_us = raft->election_timeout_min_us / NOTABLE_PART + 1;
+    uint64_t timeout_us = why__election_timeouts(stall).from_us;
+    uint64_t notable_us = timeout_us / NOTABLE_PART + 1;
     const struct sim_traffic traffic =
         sim_traffic_of(stall->rec, SIM_NONE, SIM_NONE, stall->time);
     say_losses(text, &traffic);
     if (traffic.mean_us >= notable_us) {
         why__say(text,
-                 "a message took %s on average until its receiver handled it",
+                 "a message that was sent in this time took %s on average "
+                 "until its receiver handled it",
                  sim_seconds(traffic.mean_us).text);
     }
     if (stall->symptom->stalls && stall->leader == SIM_NONE &&
-        2 * traffic.mean_us >= raft->election_timeout_min_us) {
+        2 * traffic.mean_us >= timeout_us) {
         why__say(text, "the shortest \"election_timeout\" is %s",
-                 sim_duration(raft->election_timeout_min_us).text);
+                 sim_duration(timeout_us).text);
     }
     say_slow_nodes(text, stall, notable_us);
 }

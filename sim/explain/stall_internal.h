@@ -51,6 +51,14 @@ void why__tally(struct why_tally *tally, uint32_t node, uint64_t count);
 const struct rec_record *why__last_of(const struct why_stall *stall,
                                       uint32_t node);
 
+/* Returns the node's settings at the end of the time. Nodes can differ in them.
+ */
+const struct sim_node_options *why__options_of(const struct why_stall *stall,
+                                               uint32_t node);
+
+/* Returns the shortest and the longest election timeout that any node has. */
+struct sim_interval why__election_timeouts(const struct why_stall *stall);
+
 /* --- the sentences, each in the file of its name -------------------------- */
 
 void why__say_conditions(struct sim_text *text, const struct why_stall *stall);

@@ -24,14 +24,17 @@ static const struct sim_scenario *scenario_of(const struct why_stall *stall)
     return stall->observer->cluster->scenario;
 }
 
-/* Returns the node's last settings, or the scenario's for SIM_NONE. */
-static const struct sim_node_options *options_of(const struct why_stall *stall,
-                                                 uint32_t node)
+/* Returns the settings of the node that led last, or node 1's if none has. */
+static const struct sim_node_options *
+options_of_leader(const struct why_stall *stall)
 {
-    const struct rec_record *r =
-        node != SIM_NONE ? why__last_of(stall, node) : NULL;
-    return r != NULL && r->options != NULL ? r->options
-                                           : &scenario_of(stall)->raft;
+    const struct sim_timeline *timeline = &stall->rec->timeline;
+    uint32_t leader = stall->leader;
+    for (size_t i = sim_timeline_find(timeline, stall->time.until_us) + 1;
+         leader == SIM_NONE && i-- > 0;) {
+        leader = sim_timeline_get(timeline, i)->leader;
+    }
+    return why__options_of(stall, leader != SIM_NONE ? leader : 1);
 }
 
 /* Names the timeout if the cluster has spent much of the time without a leader.
@@ -39,16 +42,16 @@ static const struct sim_node_options *options_of(const struct why_stall *stall,
 static void say_election_timeout(struct sim_text *text,
                                  const struct why_stall *stall)
 {
-    const struct sim_node_options *options = options_of(stall, stall->leader);
+    const struct sim_interval timeouts = why__election_timeouts(stall);
     uint64_t leaderless_us =
         sim_timeline_extent(&stall->rec->timeline, stall->time, SIM_NONE,
                             SIM_STATE_LEADER)
             .us;
     if (leaderless_us > sim_length_us(stall->time) / 4 &&
         !stall->traits->hides_role) {
-        why__say(text, "\"election_timeout\" is %s to %s",
-                 sim_duration(options->election_timeout_min_us).text,
-                 sim_duration(options->election_timeout_max_us).text);
+        why__say(text, "the nodes' \"election_timeout\" is between %s and %s",
+                 sim_duration(timeouts.from_us).text,
+                 sim_duration(timeouts.until_us).text);
     }
 }
 
@@ -76,14 +79,14 @@ static void say_limits_of_clients(struct sim_text *text,
         why__say(text,
                  "in this run, %" PRIu64 " of %s found their sessions closed, "
                  "and \"max_sessions\" is %" PRIu32,
-                 expired, sim_count(begun, "command").text,
-                 options_of(stall, stall->leader)->max_sessions);
+                 expired, sim_count(begun, "operation").text,
+                 options_of_leader(stall)->max_sessions);
     } else if (counts.given_up > 0 && 2 * counts.given_up >= begun) {
         why__say(text,
                  "in this run, clients gave up %" PRIu64
                  " of %s, each after %s "
                  "(\"give_up\")",
-                 counts.given_up, sim_count(begun, "command").text,
+                 counts.given_up, sim_count(begun, "operation").text,
                  sim_duration(workload->give_up_us).text);
     }
 
@@ -91,10 +94,10 @@ static void say_limits_of_clients(struct sim_text *text,
     if (throughput->waited_us > all_us / 2) {
         why__say(
             text,
-            "%s waited %s on average for the requests that began and ended in "
-            "this time, and sent the next only after an answer",
-            sim_count(throughput->n_clients, "client").text,
+            "the operations that began and were answered in this time took %s "
+            "on average",
             sim_seconds(throughput->waited_us / throughput->operations).text);
+        why__say(text, "a client waits for only one operation at a time");
     }
 }
 
@@ -102,7 +105,7 @@ static void say_limits_of_leaders(struct sim_text *text,
                                   const struct why_stall *stall,
                                   const struct sim_throughput *throughput)
 {
-    const struct sim_node_options *options = options_of(stall, stall->leader);
+    const struct sim_node_options *options = options_of_leader(stall);
     uint64_t bandwidth = scenario_of(stall)->network.bandwidth;
     if (throughput->commands_put_off > 0 &&
         options->max_uncommitted_bytes <= FEW_UNCOMMITTED_BYTES) {
@@ -138,7 +141,7 @@ static void say_limits_of_reads(struct sim_text *text,
                                 const struct why_stall *stall)
 {
     const struct sim_scenario *scenario = scenario_of(stall);
-    const struct sim_node_options *options = options_of(stall, stall->leader);
+    const struct sim_node_options *options = options_of_leader(stall);
     uint64_t logged = sim_clients_count(stall->observer->clients).reads_logged;
     uint64_t lease_us = sim_settings_lease_us(options);
     uint64_t round_trip_us =
@@ -191,7 +194,7 @@ static void say_late_answers(struct sim_text *text,
 static void say_limits_of_elections(struct sim_text *text,
                                     const struct why_stall *stall)
 {
-    const struct sim_node_options *options = options_of(stall, stall->leader);
+    const struct sim_node_options *options = options_of_leader(stall);
     say_election_timeout(text, stall);
     if (stall->leader != SIM_NONE && !options->check_quorum) {
         why__say(text,
@@ -206,10 +209,9 @@ static void say_limits_of_stability(struct sim_text *text,
 {
     struct sim_set hasty = {{0}};
     struct sim_set disruptive = {{0}};
-    uint64_t heartbeat_us =
-        options_of(stall, stall->leader)->heartbeat_interval_us;
+    uint64_t heartbeat_us = options_of_leader(stall)->heartbeat_interval_us;
     for (uint32_t node = 1; node <= stall->rec->n; node++) {
-        const struct sim_node_options *options = options_of(stall, node);
+        const struct sim_node_options *options = why__options_of(stall, node);
         if (stall->activity->nodes[node].campaigns == 0) {
             continue;
         }
@@ -250,8 +252,7 @@ static void say_priorities(struct sim_text *text, const struct why_stall *stall)
                  "node %" PRIu32 " has the priority %u, and node %" PRIu32
                  " has %u, with \"priority_takeover\" %s",
                  expected, wanted, stall->leader, actual,
-                 options_of(stall, stall->leader)->priority_takeover ? "on"
-                                                                     : "off");
+                 options_of_leader(stall)->priority_takeover ? "on" : "off");
     }
 }
 
@@ -309,11 +310,12 @@ static void say_no_violation(struct sim_text *text,
         return;
     }
 
-    if (scenario->raft.lease_reads) {
+    const struct sim_node_options *options = options_of_leader(stall);
+    if (options->lease_reads) {
         why__say(text,
                  "leases allow for clocks that are off by %s "
                  "(\"clock_drift\")",
-                 sim_percent(scenario->raft.clock_drift_ppm).text);
+                 sim_percent(options->clock_drift_ppm).text);
     } else {
         why__say(text, "\"lease_reads\" is off");
     }

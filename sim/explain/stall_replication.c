@@ -453,8 +453,9 @@ static void say_dialogue(struct sim_text *text, const struct why_stall *stall,
     const struct sim_link_activity *back = &dialogue->back;
     struct sim_phrase leader = sim_phrase("node %" PRIu32, stall->leader);
     struct sim_phrase followers = sim_rec_nodes(&dialogue->followers);
-    why__say(text, "as leader, %s sent %s to %s", leader.text,
-             describe_requests(out).text, followers.text);
+    why__say(text, "as leader of term %" PRIu64 ", %s sent %s to %s",
+             why__last_of(stall, stall->leader)->view.hard_state.term,
+             leader.text, describe_requests(out).text, followers.text);
     if (out->made > 0 && !has_requests(out) &&
         !stall->rec->has_opaque_messages) {
         why__say(text, "it sent no heartbeat, entry or snapshot there");

@@ -58,6 +58,29 @@ const struct rec_record *why__last_of(const struct why_stall *stall,
     return r != NULL && r->kind != REC_CRASH ? r : NULL;
 }
 
+const struct sim_node_options *why__options_of(const struct why_stall *stall,
+                                               uint32_t node)
+{
+    assert(node != SIM_NONE);
+    uint32_t last = stall->activity->nodes[node].last;
+    const struct sim_node_options *options =
+        last != REC_NONE ? sim_rec_get(stall->rec, last)->options : NULL;
+    return options != NULL
+               ? options
+               : sim_scenario_raft(stall->observer->cluster->scenario, node);
+}
+
+struct sim_interval why__election_timeouts(const struct why_stall *stall)
+{
+    struct sim_interval all = {.from_us = SIM_NEVER};
+    for (uint32_t node = 1; node <= stall->rec->n; node++) {
+        const struct sim_node_options *options = why__options_of(stall, node);
+        all.from_us = sim_min(all.from_us, options->election_timeout_min_us);
+        all.until_us = sim_max(all.until_us, options->election_timeout_max_us);
+    }
+    return all;
+}
+
 static uint32_t find_leader(const struct why_stall *stall)
 {
     const struct rec_record *leader = NULL;

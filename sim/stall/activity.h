@@ -58,8 +58,8 @@ const struct sim_link_activity *
 sim_activity_link(const struct sim_activity *activity, uint32_t from,
                   uint32_t to);
 
-/* Returns whether `commands` leaves out those that such a node got while it was
- * not the leader. */
+/* Returns whether `commands` leaves out those that a node with these traits got
+ * while it was not the leader. */
 bool sim_activity_counts_only_leaders(const struct sim_traits *traits);
 
 #endif

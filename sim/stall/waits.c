@@ -119,13 +119,15 @@ static void blame_other(const struct sim_stall_observer *observer,
 static void note_relevant_limits(const struct sim_scenario *scenario,
                                  struct sim_wait *wait)
 {
+    uint32_t max_reads =
+        sim_scenario_raft(scenario, wait->node)->max_pending_reads;
     if (wait->left_us - wait->asked_us >= scenario->workload.timeout_us) {
         wait->timeout_us = scenario->workload.timeout_us;
     }
     if ((wait->asks_for == SIM_OPERATION_READ ||
          wait->asks_for == SIM_OPERATION_READ_LEASE) &&
-        scenario->raft.max_pending_reads <= SIM_FEW_READS) {
-        wait->max_reads = scenario->raft.max_pending_reads;
+        max_reads <= SIM_FEW_READS) {
+        wait->max_reads = max_reads;
     }
 }
 

@@ -188,3 +188,36 @@ A black box does not show when it leads, so all its commands count.
   $ raftsim run s.json | counted -i '(in this run, )?clients gave up [0-9]+ of [0-9]+'
   In this run, clients gave up N of N
   [1]
+
+## The report of a missed expectation states only what it has counted
+
+  $ missed() { scenario "$1"', "expect": {"during": [{"from": "500ms", "commits_at_least": 999}]}' | raftsim run - | unwrap; }
+
+The messages of a leader are those of its last term.
+
+  $ missed '"faults": [{"at": "0s", "expire_timer": 1}, {"at": "100ms", "isolate": 3},
+  >   {"at": "600ms", "transfer": 2}, {"at": "700ms", "transfer": 1}]' | pick -o 'As leader[^,]*, node 1 sent'
+  As leader of term 3, node 1 sent
+  [1]
+
+The timeouts are those that the nodes have.
+
+  $ missed '"raft": {"by_node": [{"nodes": [1, 2], "election_timeout": "5s..6s"}, {"nodes": 3, "election_timeout": "4s..5s"}]}' |
+  >   pick -o '"election_timeout" is [^.]*'
+  "election_timeout" is between 4s and 6s
+  [1]
+
+A fault in the first instant belongs to the window.
+
+  $ missed '"faults": [{"at": "500ms", "clock": {"nodes": 1, "jump": "5s"}}]' | pick -o 'had a fault|struck at [0-9.]+ s: clock'
+  struck at 0.500000 s: clock
+  [1]
+
+Clients that give up do not wait for each answer, and their reads are not commands.
+
+  $ missed '"workload": {"rate": "max", "give_up": "12ms", "operations": {"set": 1}}' | pick -o 'only after an answer|one operation at a time'
+  one operation at a time
+  [1]
+  $ missed '"workload": {"give_up": "30ms", "delay": "20ms", "operations": {"read": 1}}' | counted 'gave up [0-9]+ of [0-9]+ [a-z]+'
+  gave up N of N operations
+  [1]

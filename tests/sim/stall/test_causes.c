@@ -43,7 +43,7 @@ Test(missed_causes, what_is_too_slow_is_reported_with_its_metrics)
     static const struct diagnosis_case cases[] = {
         {.body = "'duration': '20s', 'network': {'delay': {'uniform': "
                  "['160ms', '180ms']}}, 'expect': {'commits_at_least': 200}",
-         .says = {"A message took # s on average",
+         .says = {"A message that was sent in this time took # s on average",
                   "The shortest \"election_timeout\" is 150ms",
                   "Nodes 1, 2 and 3 campaigned # times, and never won",
                   "Nodes 2 and 3 had to answer # requests of node 1, but no "
@@ -55,8 +55,8 @@ Test(missed_causes, what_is_too_slow_is_reported_with_its_metrics)
              "{'clients': 8, 'rate': '100/s', 'give_up': '35ms', 'operations': "
              "{'set': 1}}, 'expect': {'answers_at_least': 500}",
          .says =
-             {"A message took # s on average",
-              "In this run, clients gave up # of # commands, each after 35ms "
+             {"A message that was sent in this time took # s on average",
+              "In this run, clients gave up # of # operations, each after 35ms "
               "(\"give_up\")"}},
         {.body = "'duration': '16s', 'snapshots': {'every': 100}, 'network': "
                  "{'links': [{'from': [1, 2], 'to': 3, 'bandwidth': "
@@ -64,7 +64,7 @@ Test(missed_causes, what_is_too_slow_is_reported_with_its_metrics)
                  "'keys': 64, 'value_bytes': 8192, 'stop': '5s', 'operations': "
                  "{'set': 1}}, 'faults': [{'at': '0s', 'expire_timer': 1}, "
                  "{'at': '500ms', 'crash': 3, 'for': '4s'}]",
-         .says = {"A message took # s on average",
+         .says = {"A message that was sent in this time took # s on average",
                   "Node 3 answered # snapshot requests without installing a "
                   "snapshot",
                   "Node 3 accepted none and rejected #"},
@@ -108,7 +108,7 @@ Test(missed_causes, two_settings_that_do_not_fit_are_named)
                  "'clock_drift': '95%'}, 'network': {'delay': '30ms'}, "
                  "'workload': {'clients': 2, 'rate': 'max', 'operations': "
                  "{'read_lease': 1}}, 'expect': {'reads_at_least': 2000}",
-         .says = {"A message took # s on average",
+         .says = {"A message that was sent in this time took # s on average",
                   "With \"clock_drift\" at 95%, a lease lasts 3.846ms, but a "
                   "round trip takes 60ms",
                   "Node 1 got # reads, and answered #"}},
@@ -191,7 +191,7 @@ Test(missed_causes, what_a_node_is_and_what_counts_is_reported)
                   "No running node counts node 4 among the voters"}},
         {.body = "'duration': '4s', 'nodes': 4, 'members': [1, 2, 3], "
                  "'faults': [{'when': {'stored': 5, 'node': 4}, 'crash': 1}]",
-         .says = {"As leader, node 1 sent no message to node 4",
+         .says = {"As leader of term #, node 1 sent no message to node 4",
                   "For node 1, node 4 is not a member",
                   "Node 4 sent no message to node 1"}},
         {.body = "'duration': '5s', 'workload': {'clients': 4, 'rate': "
@@ -312,7 +312,8 @@ Test(missed_causes, a_voter_that_never_answered_is_reported)
                   "committed",
                   "Node 1 has not committed entry # of term 1, which node 2 "
                   "acknowledged to it",
-                  "As leader, node 1 sent # heartbeats and # requests with "
+                  "As leader of term #, node 1 sent # heartbeats and # "
+                  "requests with "
                   "entries to node 2"}},
     };
     EXPECT_CASES(cases);
@@ -324,7 +325,7 @@ Test(missed_causes, campaigns_count_without_requests_for_votes)
         {.body =
              "'nodes': 1, 'duration': '2s', 'disk': {'fsync': '400ms'}, "
              "'expect': {'leader_within': '2s', 'progress_within': 'never'}",
-         .says = {"\"election_timeout\" is 150ms to 300ms",
+         .says = {"The nodes' \"election_timeout\" is between 150ms and 300ms",
                   "Node 1 campaigned # times, and never won",
                   "Node 1 asked no node for its vote"}},
         {.body = "'nodes': 1, 'duration': '1s', 'expect': {'terms_at_most': 0}",
@@ -415,7 +416,7 @@ Test(missed_causes, a_leader_that_is_idle_or_waits_is_reported)
              "'400ms', 'restart': 3}, {'at': '400ms', 'crash': 2}], 'expect': "
              "{'during': [{'from': '500ms', 'commits_at_least': 50}]}",
          .says = {"Node 2 was down from # s to # s",
-                  "A message took # s on average",
+                  "A message that was sent in this time took # s on average",
                   "The host of node 3 was late by up to # s in this run"}},
     };
     EXPECT_CASES(cases);
@@ -530,7 +531,8 @@ Test(missed_causes, an_accepted_request_that_repeats_names_the_side_at_fault)
         {.body = "'duration': '300ms', 'faults': [{'at': '0s', 'expire_timer': "
                  "1}], 'expect': {'progress_within': '1s'}",
          .type = &broken_repeats_entries.base,
-         .says = {"As leader, node 1 sent no heartbeat and # requests with "
+         .says = {"As leader of term #, node 1 sent no heartbeat and # "
+                  "requests with "
                   "entries to node 3",
                   "Node 3 accepted # and rejected none, and acknowledged up to "
                   "entry #",
@@ -541,7 +543,8 @@ Test(missed_causes, an_accepted_request_that_repeats_names_the_side_at_fault)
                  "'0s', 'expire_timer': 1}, {'at': '100ms', 'isolate': 3, "
                  "'for': '800ms'}], 'expect': {'progress_within': '2s'}",
          .type = &broken_only_answers_snapshots.base,
-         .says = {"As leader, node 1 sent no heartbeat, # snapshot requests "
+         .says = {"As leader of term #, node 1 sent no heartbeat, # snapshot "
+                  "requests "
                   "and no entries to node 3",
                   "Node 3 accepted # and rejected none, and acknowledged up to "
                   "entry #",
@@ -579,7 +582,8 @@ Test(missed_causes, an_exchange_is_reported_with_its_requests_and_answers)
         {.body = "'duration': '300ms', 'expect': {'progress_within': '1s'}",
          .type = &broken_ignores_entries.base,
          .says = {"No node led for # s of that time",
-                  "As leader, node 1 sent # heartbeats and # requests with "
+                  "As leader of term #, node 1 sent # heartbeats and # "
+                  "requests with "
                   "entries to nodes 2 and 3",
                   "Nodes 2 and 3 accepted none and rejected #"}},
         {.body = "'duration': '500ms', 'workload': {'clients': 0}, 'raft': "
@@ -588,7 +592,8 @@ Test(missed_causes, an_exchange_is_reported_with_its_requests_and_answers)
                  "'expire_timer': 1}, {'at': '200ms', 'compact': 1}], "
                  "'expect': {'progress_within': '3s'}",
          .type = &broken_repeats_a_snapshot.base,
-         .says = {"As leader, node 1 sent # heartbeats, # snapshot requests "
+         .says = {"As leader of term #, node 1 sent # heartbeats, # snapshot "
+                  "requests "
                   "and 1 request with entries to node 3",
                   "Node 3 accepted # and rejected #, and acknowledged up to "
                   "entry #",
@@ -700,13 +705,13 @@ Test(missed_causes, timers_that_start_no_campaign_are_reported)
         {.body = "'duration': '500ms', 'expect': {'leader_within': '500ms', "
                  "'progress_within': 'never'}",
          .type = &broken_sets_no_timer.base,
-         .says = {"\"election_timeout\" is 150ms to 300ms",
+         .says = {"The nodes' \"election_timeout\" is between 150ms and 300ms",
                   "Nodes 1, 2 and 3 never campaigned",
                   "Nodes 1, 2 and 3 had set no timer"}},
         {.body = "'duration': '500ms', 'expect': {'leader_within': '500ms', "
                  "'progress_within': 'never'}",
          .type = &broken_never_campaigns.base,
-         .says = {"\"election_timeout\" is 150ms to 300ms",
+         .says = {"The nodes' \"election_timeout\" is between 150ms and 300ms",
                   "Nodes 1, 2 and 3 never campaigned"}},
     };
     EXPECT_CASES(cases);

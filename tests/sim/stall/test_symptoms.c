@@ -104,7 +104,7 @@ Test(missed, answers_are_slow)
          .lines = {"becomes leader of term 1"}},
         {.body = "'network': {'delay': '30ms'}, 'expect': {'answers_at_least': "
                  "400}",
-         .says = {"A message took # s on average",
+         .says = {"A message that was sent in this time took # s on average",
                   "Nodes 1, 2 and 3 got # reads, and answered #"},
          .lines = {"becomes leader of term 1"}},
         {.body = "'disk': {'fsync': '50ms'}, 'workload': {'operations': "
@@ -158,7 +158,8 @@ Test(missed, voters_ignore_a_node_that_hears_no_leader)
                   "Node 3 campaigned # times, and never won",
                   "Nodes 1 and 2 did not grant # requests of node 3 while "
                   "still naming a leader",
-                  "As leader, node 1 sent # heartbeats and # requests with "
+                  "As leader of term #, node 1 sent # heartbeats and # "
+                  "requests with "
                   "entries to node 3"}},
         {.body = "'duration': '6s', 'faults': [{'at': '2s', 'cut': {'from': "
                  "[1, 2], 'to': 3}, 'for': '3s'}], 'expect': {'during': "
@@ -169,7 +170,8 @@ Test(missed, voters_ignore_a_node_that_hears_no_leader)
               "Node 3 asked for pre-votes # times, and never began a new term",
               "Nodes 1 and 2 refused # requests of node 3 that named a less "
               "up-to-date log than the voter's",
-              "As leader, node 1 sent # heartbeats and # requests with entries "
+              "As leader of term #, node 1 sent # heartbeats and # requests "
+              "with entries "
               "to node 3"}},
     };
     EXPECT_CASES(cases);
@@ -247,10 +249,10 @@ Test(missed, another_leader_other_members_and_logs)
              "'duration': '4s', 'nodes': 4, 'members': [1, 2, 3], 'faults': "
              "[{'at': '1s', 'isolate': 4, 'for': '4s'}, {'at': '1.5s', 'add': "
              "4, 'optional': true}], 'expect': {'voters': [1, 2, 3, 4]}",
-         .says =
-             {"From # s to # s, the network was split into 1, 2, 3 | 4",
-              "As leader, node 1 sent # heartbeats and no entries to node 4",
-              "# of # messages from node 1 to node 4 did not arrive"},
+         .says = {"From # s to # s, the network was split into 1, 2, 3 | 4",
+                  "As leader of term #, node 1 sent # heartbeats and no "
+                  "entries to node 4",
+                  "# of # messages from node 1 to node 4 did not arrive"},
          .lines = {"isolate: 4", "request: add 4 as voter", "learner 4"}},
         {.body =
              "'duration': '2s', 'workload': {'clients': 0}, 'initial': "
@@ -319,7 +321,7 @@ Test(missed, nothing_is_expected_too_soon)
         {.body =
              "'duration': '250ms', 'network': {'delay': '100ms'}, 'expect': "
              "{'elections_at_least': 1, 'progress_within': 'never'}",
-         .says = {"\"election_timeout\" is 150ms to 300ms",
+         .says = {"The nodes' \"election_timeout\" is between 150ms and 300ms",
                   "Nodes 2 and 3 had to answer # requests of node 1, but no "
                   "answer arrived before the run ended",
                   "Nodes 1 and 3 had to answer # requests of node 2, but no "
@@ -386,10 +388,10 @@ Test(missed, a_change_of_the_members_takes_the_majority)
                  "'for': '1.5s'}, {'at': '2.01s', 'remove': 2, 'optional': "
                  "true}], 'expect': {'during': [{'from': '2.02s', 'until': "
                  "'2.2s', 'elections_at_least': 1}]}",
-         .says =
-             {"From # s to # s, the network was split into 1 | 2, 3",
-              "As leader, node 1 sent # heartbeats and no entries to node 3",
-              "# of # messages from node 1 to node 3 did not arrive"},
+         .says = {"From # s to # s, the network was split into 1 | 2, 3",
+                  "As leader of term #, node 1 sent # heartbeats and no "
+                  "entries to node 3",
+                  "# of # messages from node 1 to node 3 did not arrive"},
          .lines = {"(members 1, 3)", "becomes leader of term 2"}},
     };
     EXPECT_CASES(cases);
@@ -487,7 +489,8 @@ Test(missed, a_leader_has_nothing_to_do)
               "As leader, node 1 got # commands, accepted none and refused #",
               "Node 1 got 1 request to transfer leadership, and accepted #",
               "As leader, node 1 appended no entry, and no entry was committed",
-              "As leader, node 1 sent # heartbeats and no entries to node 3"},
+              "As leader of term #, node 1 sent # heartbeats and no entries to "
+              "node 3"},
          .lines = {"request: transfer 3"}},
         {.body = "'duration': '6s', 'faults': [{'at': '2s', 'cut': {'from': "
                  "'clients', 'to': 'leader', 'both_ways': true}, 'for': "
@@ -515,10 +518,10 @@ Test(missed, a_leader_is_reported_since_it_leads)
                  "'partition': [[1, 2, 'clients'], [3, 4, 5]], 'for': '3s'}], "
                  "'expect': {'during': [{'from': '2500ms', 'until': '5s', "
                  "'answers_at_least': 20}]}",
-         .says =
-             {"Nodes 3, 4 and 5 were cut off from clients from # s to # s",
-              "As leader, node 5 sent # heartbeats and no entries to node 2",
-              "# of # messages from node 5 to node 2 did not arrive"},
+         .says = {"Nodes 3, 4 and 5 were cut off from clients from # s to # s",
+                  "As leader of term #, node 5 sent # heartbeats and no "
+                  "entries to node 2",
+                  "# of # messages from node 5 to node 2 did not arrive"},
          .lines = {"split into 1, 2 | 3, 4, 5; no client reaches 3, 4, 5",
                    "steps down as leader of term 1 when its timer expires"}},
     };
@@ -585,7 +588,8 @@ Test(missed, what_keeps_a_node_from_leading_is_reported)
               "Node 3 asked for pre-votes # times, and never began a new term",
               "Nodes 1 and 2 refused # requests of node 3 while already in "
               "that term or a later one",
-              "As leader, node 1 sent # heartbeats and 1 request with entries "
+              "As leader of term #, node 1 sent # heartbeats and 1 request "
+              "with entries "
               "to node 3"},
          .lines = {"cut: 1->3, 2->3"}},
         {.body =
@@ -593,7 +597,8 @@ Test(missed, what_keeps_a_node_from_leading_is_reported)
              "9}], 'network': {'links': [{'from': 'all', 'to': 3, 'drop': "
              "'100%'}]}, 'expect': {'progress_within': 'never', 'leader': 3}",
          .says = {"The network lost # of # messages between nodes",
-                  "As leader, node 1 sent # heartbeats and 1 request with "
+                  "As leader of term #, node 1 sent # heartbeats and 1 request "
+                  "with "
                   "entries to node 3",
                   "# of # messages from node 1 to node 3 did not arrive"},
          .lines = {"elected by 1, 2 (2 of 3 voters)"}},
@@ -628,7 +633,7 @@ Test(missed, a_setting_that_is_in_the_way_is_named)
                  "{'clients': 12, 'rate': 'max', 'operations': {'set': 1}}, "
                  "'expect': {'answers_at_least': 3000}",
          .says =
-             {"In this run, # of # commands found their sessions closed, and "
+             {"In this run, # of # operations found their sessions closed, and "
               "\"max_sessions\" is 2"},
          .lines = {"becomes leader of term 1"}},
         {.body =
@@ -645,7 +650,7 @@ Test(missed, a_setting_that_is_in_the_way_is_named)
                  "'workload': {'clients': 16, 'rate': '100/s', 'value_bytes': "
                  "'32KiB', 'operations': {'set': 1}, 'timeout': '3s'}, "
                  "'expect': {'answers_at_least': 600}",
-         .says = {"A message took # s on average",
+         .says = {"A message that was sent in this time took # s on average",
                   "Links carry 500000 bytes a second (\"bandwidth\")"},
          .lines = {"becomes leader of term 1"}},
         {.body = "'duration': '6s', 'snapshots': {'every': 50, 'keep': 2000}, "
@@ -727,7 +732,7 @@ Test(missed, the_narrowest_place_is_named)
          .says =
              {
                  "Node 1 was down from # s to # s",
-                 "\"election_timeout\" is 150ms to 300ms",
+                 "The nodes' \"election_timeout\" is between 150ms and 300ms",
                  "Node 3 never campaigned",
                  "Node 2 asked for pre-votes # times, and never began a new "
                  "term",
@@ -760,8 +765,8 @@ Test(missed, limits_of_clients_and_leaders_are_named)
              "'duration': '6s', 'workload': {'clients': 8, 'rate': '100/s', "
              "'give_up': '30ms', 'operations': {'set': 1}}, 'network': "
              "{'delay': '20ms'}, 'expect': {'answers_at_least': 300}",
-         .says = {"A message took # s on average",
-                  "In this run, clients gave up # of # commands, each after "
+         .says = {"A message that was sent in this time took # s on average",
+                  "In this run, clients gave up # of # operations, each after "
                   "30ms (\"give_up\")"},
          .lines = {"becomes leader of term 1"}},
         {.body =
@@ -844,7 +849,7 @@ Test(missed, what_is_under_way_or_switched_off_is_reported)
                  "'faults': [{'at': '0s', 'crash': 3}, {'at': '5s', 'restart': "
                  "3}], 'expect': {'progress_within': 'never', 'during': "
                  "[{'from': '5s', 'until': '9s', 'installs_at_least': 1}]}",
-         .says = {"A message took # s on average",
+         .says = {"A message that was sent in this time took # s on average",
                   "The link from node 1 to node 3 carries 20000 bytes a second",
                   "Node 3 answered # snapshot requests without installing a "
                   "snapshot"},
@@ -866,7 +871,7 @@ Test(missed, what_is_under_way_or_switched_off_is_reported)
                  "'crash': 3, 'lost_writes': 'all', 'for': '100ms'}], "
                  "'expect': {'progress_within': 'never', 'during': [{'from': "
                  "'4s', 'elections_at_least': 1}]}",
-         .says = {"\"election_timeout\" is 150ms to 300ms",
+         .says = {"The nodes' \"election_timeout\" is between 150ms and 300ms",
                   "Nodes 1, 2 and 3 never campaigned"}},
     };
     EXPECT_CASES(cases);
@@ -880,7 +885,7 @@ Test(missed, a_needless_election_and_a_vain_transfer_are_reported)
              "'140ms', 'election_timeout': ['150ms', '300ms']}, 'network': "
              "{'delay': {'uniform': ['1ms', '60ms']}}, 'workload': {'rate': "
              "'2/s'}, 'expect': {'elections_at_most': 1}",
-         .says = {"A message took # s on average",
+         .says = {"A message that was sent in this time took # s on average",
                   "\"heartbeat_interval\" is 140ms",
                   "shortest \"election_timeout\" of nodes 1 and 3",
                   "Node 1 has led term 3 since # s", "Node 1 won 2 elections",
@@ -923,7 +928,7 @@ Test(missed, why_a_node_stays_behind_is_reported)
              "{'clients': 4, 'rate': '40/s', 'keys': 60, 'value_bytes': 1000, "
              "'operations': {'set': 1}}, 'faults': [{'at': '2s', 'add': 4}], "
              "'expect': {'progress_within': 'never', 'voters': [1, 2, 3, 4]}",
-         .says = {"A message took # s on average",
+         .says = {"A message that was sent in this time took # s on average",
                   "Node 1 got # requests to change the members, accepted # and "
                   "refused #"},
          .lines = {"request: add 4 as voter"}},
@@ -944,7 +949,8 @@ Test(missed, what_is_slow_is_named_though_the_cluster_works)
          .says =
              {"A commit took # s on average, with \"max_inflight_messages\" at "
               "1 and \"max_entries_per_message\" at 1",
-              "As leader, node 1 sent # heartbeats and # requests with entries "
+              "As leader of term #, node 1 sent # heartbeats and # requests "
+              "with entries "
               "to nodes 2 and 3",
               "Nodes 2 and 3 accepted # and rejected none, and acknowledged up "
               "to entry #"},
