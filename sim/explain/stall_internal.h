@@ -56,7 +56,8 @@ const struct rec_record *why__last_of(const struct why_stall *stall,
 const struct sim_node_options *why__options_of(const struct why_stall *stall,
                                                uint32_t node);
 
-/* Returns the shortest and the longest election timeout that any node has. */
+/* Returns the shortest and the longest election timeout that any node had in
+ * the time. */
 struct sim_interval why__election_timeouts(const struct why_stall *stall);
 
 /* --- the sentences, each in the file of its name -------------------------- */

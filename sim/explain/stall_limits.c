@@ -24,9 +24,8 @@ static const struct sim_scenario *scenario_of(const struct why_stall *stall)
     return stall->observer->cluster->scenario;
 }
 
-/* Returns the settings of the node that led last, or node 1's if none has. */
-static const struct sim_node_options *
-options_of_leader(const struct why_stall *stall)
+/* Returns the node that led last, or node 1 if none has. */
+static uint32_t last_leader(const struct why_stall *stall)
 {
     const struct sim_timeline *timeline = &stall->rec->timeline;
     uint32_t leader = stall->leader;
@@ -34,7 +33,13 @@ options_of_leader(const struct why_stall *stall)
          leader == SIM_NONE && i-- > 0;) {
         leader = sim_timeline_get(timeline, i)->leader;
     }
-    return why__options_of(stall, leader != SIM_NONE ? leader : 1);
+    return leader != SIM_NONE ? leader : 1;
+}
+
+static const struct sim_node_options *
+options_of_leader(const struct why_stall *stall)
+{
+    return why__options_of(stall, last_leader(stall));
 }
 
 /* Names the timeout if the cluster has spent much of the time without a leader.
@@ -109,18 +114,19 @@ static void say_limits_of_leaders(struct sim_text *text,
     uint64_t bandwidth = scenario_of(stall)->network.bandwidth;
     if (throughput->commands_put_off > 0 &&
         options->max_uncommitted_bytes <= FEW_UNCOMMITTED_BYTES) {
-        why__say(
-            text,
-            "leaders put off %s, and \"max_uncommitted_bytes\" is %" PRIu64,
-            sim_count(throughput->commands_put_off, "command").text,
-            (uint64_t)options->max_uncommitted_bytes);
+        why__say(text,
+                 "leaders put off %s, and \"max_uncommitted_bytes\" is %" PRIu64
+                 " on node %" PRIu32,
+                 sim_count(throughput->commands_put_off, "command").text,
+                 (uint64_t)options->max_uncommitted_bytes, last_leader(stall));
     }
     if (throughput->reads_put_off > 0 &&
         options->max_pending_reads <= SIM_FEW_READS) {
         why__say(text,
-                 "leaders put off %s, and \"max_pending_reads\" is %" PRIu32,
+                 "leaders put off %s, and \"max_pending_reads\" is %" PRIu32
+                 " on node %" PRIu32,
                  sim_count(throughput->reads_put_off, "read").text,
-                 options->max_pending_reads);
+                 options->max_pending_reads, last_leader(stall));
     }
     if (options->max_inflight_messages <= FEW_IN_FLIGHT &&
         throughput->commit_us > 0) {

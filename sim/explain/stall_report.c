@@ -70,13 +70,30 @@ const struct sim_node_options *why__options_of(const struct why_stall *stall,
                : sim_scenario_raft(stall->observer->cluster->scenario, node);
 }
 
+static void add_timeouts(struct sim_interval *all,
+                         const struct sim_node_options *options)
+{
+    all->from_us = sim_min(all->from_us, options->election_timeout_min_us);
+    all->until_us = sim_max(all->until_us, options->election_timeout_max_us);
+}
+
 struct sim_interval why__election_timeouts(const struct why_stall *stall)
 {
     struct sim_interval all = {.from_us = SIM_NEVER};
     for (uint32_t node = 1; node <= stall->rec->n; node++) {
-        const struct sim_node_options *options = why__options_of(stall, node);
-        all.from_us = sim_min(all.from_us, options->election_timeout_min_us);
-        all.until_us = sim_max(all.until_us, options->election_timeout_max_us);
+        add_timeouts(&all, why__options_of(stall, node));
+
+        /* A restart may have changed them. */
+        SIM_REC_FOR_EACH_BACK (at, stall->rec,
+                               stall->activity->nodes[node].last) {
+            const struct rec_record *r = sim_rec_get(stall->rec, at);
+            if (r->options != NULL) {
+                add_timeouts(&all, r->options);
+            }
+            if (at < stall->activity->first) {
+                break;
+            }
+        }
     }
     return all;
 }

@@ -221,3 +221,25 @@ Clients that give up do not wait for each answer, and their reads are not comman
   $ missed '"workload": {"give_up": "30ms", "delay": "20ms", "operations": {"read": 1}}' | counted 'gave up [0-9]+ of [0-9]+ [a-z]+'
   gave up N of N operations
   [1]
+
+## The settings in a report are those that the nodes had
+
+  $ missed() { echo '{"duration": "2s", '"$1"', "expect": {"answered_within": "30ms", "reads_at_least": 999}}' | raftsim run - | unwrap; }
+  $ missed '"raft": {"by_node": [{"nodes": "all", "max_sessions": 1}]}, "workload": {"clients": 8, "start": "600ms", "operations": {"set": 1}}' |
+  >   pick -o '"max_sessions" is [0-9]+' | sort -u
+  "max_sessions" is 1
+  [1]
+
+A restart can change them.
+
+  $ restarts() { echo '"faults": [{"at": "'$1'", "crash": "all"}, {"after": "10ms", "restart": "all", "raft": {'"$2"'}}]'; }
+  $ missed "$(restarts 10ms '"max_pending_reads": 2')"', "raft": {"max_pending_reads": 1}, "network": {"delay": "20ms"},
+  >   "workload": {"clients": 8, "rate": "max", "start": "600ms", "operations": {"read": 1}}' |
+  >   pick -o '"max_pending_reads" is [0-9]+( on node|\))' | sort -u
+  "max_pending_reads" is 2 on node
+  "max_pending_reads" is 2)
+  [1]
+  $ missed "$(restarts 700ms '"election_timeout": "150ms..300ms"')"', "raft": {"election_timeout": "5s..6s"}' |
+  >   pick -o '"election_timeout" is [^.]*' | sort -u
+  "election_timeout" is between 150ms and 6s
+  [1]
