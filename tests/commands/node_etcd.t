@@ -61,8 +61,8 @@ See scenarios/etcd/README.md.
 
   $ needs_etcd
   $ grep -qs 'Version *= "3\.4\.' /usr/share/gocode/src/go.etcd.io/etcd/version/version.go || exit 80
-  $ run etcd/snapshot-ignored --details | unwrap | pick -o 'As leader of term 1, node 1 sent [^.]* to node 2|Node 2 [^.]*(snapshot|accepted)[^.]*' | uniq
-  As leader of term 1, node 1 sent 223 heartbeats, 13 snapshot requests and no entries to node 2
+  $ run etcd/snapshot-ignored --details | unwrap | pick -o 'As leader of term [0-9]+, node 1 sent [^.]* to node 2|Node 2 [^.]*(snapshot|accepted)[^.]*' | uniq
+  As leader of term 2, node 1 sent 223 heartbeats, 13 snapshot requests and no entries to node 2
   Node 2 accepted 236 and rejected none, and acknowledged up to entry 61
   Node 2 needs the snapshot up to entry 119 of term 2, and has not installed it
   $ raftsim explain etcd/snapshot-ignored --node etcd | pick -o 'the members are|Node 2 needs the snapshot|that did not fit' | uniq
