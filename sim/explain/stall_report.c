@@ -12,6 +12,7 @@
 #include "sim/node.h"
 #include "sim/record/queries.h"
 #include "sim/record/timeline.h"
+#include "sim/scenario/scenario.h"
 
 /* --- words ---------------------------------------------------------------- */
 

@@ -66,8 +66,8 @@ Test(missed, a_leader_waits_in_vain)
               "Without \"check_quorum\"",
               "node 1 goes on leading even if it does not hear from a majority",
               "Nodes 2 and 3 never campaigned",
-              "As leader, node 1 appended # entries, and no entry was "
-              "committed",
+              ("As leader, node 1 appended # entries, and no entry was "
+               "committed"),
               "Node 1 got no acknowledgement of entry # of term 1"},
          .lines = {"becomes leader of term 1", "cut: "}},
         {.body = "'duration': '5s', 'workload': {'clients': 1, 'rate': "
@@ -489,8 +489,8 @@ Test(missed, a_leader_has_nothing_to_do)
               "As leader, node 1 got # commands, accepted none and refused #",
               "Node 1 got 1 request to transfer leadership, and accepted #",
               "As leader, node 1 appended no entry, and no entry was committed",
-              "As leader of term #, node 1 sent # heartbeats and no entries to "
-              "node 3"},
+              ("As leader of term #, node 1 sent # heartbeats and no entries "
+               "to node 3")},
          .lines = {"request: transfer 3"}},
         {.body = "'duration': '6s', 'faults': [{'at': '2s', 'cut': {'from': "
                  "'clients', 'to': 'leader', 'both_ways': true}, 'for': "
