@@ -51,7 +51,9 @@ END_MARKER = [b"  $ echo finished\n", b"  finished\n"]
 UNEXPECTED = b"  UNEXPECTED: "  # see helpers.sh
 EXIT_CODE = re.compile(rb"  \[\d+\]$")
 PYTHON_OF_KIT = (3, 11)  # the oldest that the Python kit supports
-TIMEOUT_S = 900  # for one case, under sanitizers
+# This limit is for a case that hangs. Under sanitizers, a case can need four minutes of
+# processor time, and it shares the processors with several others.
+TIMEOUT_S = 3600 if os.environ.get("SANITIZES") else 900
 
 # cram writes the script to standard input, where a command could read it away.
 SHELL = [
