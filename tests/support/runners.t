@@ -27,6 +27,24 @@ The runner of transcripts and the checker of generated blocks fail when they sho
   Synthesis: Tested: 4 | Passing: 1
   [1]
 
+## Lines about progress are ignored, and similar lines are not
+
+  $ transcript <<'END'
+  > ## progress
+  > |$ echo 'raftsim: 1070 runs, 106/s, 0 failed'; echo a
+  > |a
+  > |$ echo 'raftsim: b.json: 1 of 60 runs, 4.18/s, 0 failed, 1 to compare'
+  > ## summary
+  > |$ echo 'raftsim: 60 runs in 1.5 s, 40/s with 3 workers'
+  > ## error
+  > |$ echo 'raftsim: 2 runs failed'
+  > END
+  $ run x.t | grep -E '^(\[FAIL|Synthesis)'
+  [FAIL] x.t:5: summary
+  [FAIL] x.t:7: error
+  Synthesis: Tested: 3 | Passing: 1
+  [1]
+
 ## A transcript that tests nothing fails
 
   $ printf '## a\n  $ exit 80\n' >x.t; run x.t

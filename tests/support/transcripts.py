@@ -18,6 +18,8 @@ processor seconds, as --times shows. With `effort`, a case can be smaller in --a
 - Keep only the output that the case is about, so that a new property, fault or option
   changes no other transcript. helpers.sh has `pick` for lines, `members` for JSON,
   `refused` for errors, and more. A line that ends in "(glob)" or "(re)" is a pattern.
+- raftsim's lines about progress are ignored, because they appear only on a slow machine.
+  If they go into a file or a pipe, remove them with `without_progress`.
 - A pipe has the exit code of the last command that failed. Use `sed -n 1p` in it, because
   `head` and `grep -q` may kill the command before them.
 
@@ -50,6 +52,7 @@ COMMAND = (b"  $ ", b"  > ")
 END_MARKER = [b"  $ echo finished\n", b"  finished\n"]
 UNEXPECTED = b"  UNEXPECTED: "  # see helpers.sh
 EXIT_CODE = re.compile(rb"  \[\d+\]$")
+PROGRESS = re.compile(rb"  raftsim: .* runs?, [\d.]+/s, \d+ failed(, \d+ to compare)?$")
 PYTHON_OF_KIT = (3, 11)  # the oldest that the Python kit supports
 # This limit is for a case that hangs. Under sanitizers, a case can need four minutes of
 # processor time, and it shares the processors with several others.
@@ -159,6 +162,7 @@ def run(case: Case, build: Path) -> Outcome | None:
         return None
     if came[-len(END_MARKER) :] != END_MARKER:
         return Outcome(came, False)
+    came = [line for line in came if not PROGRESS.match(line)]
     lines = []
     pairs = zip(split_at_commands(written), split_at_commands(came))
     for (line, patterns), (_, output) in pairs:
