@@ -195,9 +195,7 @@ static void add_reason(struct sim_text *out, const struct sim_wait *wait)
             out, "clients reached no node that was connected to a majority");
         return;
     case SIM_WAIT_SESSION_CLOSED:
-        sim_text_add(out,
-                     "its session had been closed (\"max_sessions\" is %u)",
-                     wait->max_sessions);
+        sim_text_put(out, "its session had been closed (see \"max_sessions\")");
         return;
     case SIM_WAIT_REASON_COUNT:
         break;

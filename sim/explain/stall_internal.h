@@ -56,8 +56,8 @@ const struct rec_record *why__last_of(const struct why_stall *stall,
 const struct sim_node_options *why__options_of(const struct why_stall *stall,
                                                uint32_t node);
 
-/* Returns the shortest and the longest election timeout that any node had in
- * the time. */
+/* Returns the shortest and the longest election timeout of the nodes that were
+ * up in the time. If none was, `from_us` is SIM_NEVER. */
 struct sim_interval why__election_timeouts(const struct why_stall *stall);
 
 /* --- the sentences, each in the file of its name -------------------------- */

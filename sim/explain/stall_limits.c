@@ -53,7 +53,7 @@ static void say_election_timeout(struct sim_text *text,
                             SIM_STATE_LEADER)
             .us;
     if (leaderless_us > sim_length_us(stall->time) / 4 &&
-        !stall->traits->hides_role) {
+        !stall->traits->hides_role && timeouts.from_us != SIM_NEVER) {
         why__say(text, "the nodes' \"election_timeout\" is between %s and %s",
                  sim_duration(timeouts.from_us).text,
                  sim_duration(timeouts.until_us).text);
@@ -83,9 +83,9 @@ static void say_limits_of_clients(struct sim_text *text,
     if (expired > 0 && 2 * expired >= begun) {
         why__say(text,
                  "in this run, %" PRIu64 " of %s found their sessions closed, "
-                 "and \"max_sessions\" is %" PRIu32,
+                 "and \"max_sessions\" is %" PRIu32 " on node %" PRIu32,
                  expired, sim_count(begun, "operation").text,
-                 options_of_leader(stall)->max_sessions);
+                 options_of_leader(stall)->max_sessions, last_leader(stall));
     } else if (counts.given_up > 0 && 2 * counts.given_up >= begun) {
         why__say(text,
                  "in this run, clients gave up %" PRIu64

@@ -82,17 +82,20 @@ struct sim_interval why__election_timeouts(const struct why_stall *stall)
 {
     struct sim_interval all = {.from_us = SIM_NEVER};
     for (uint32_t node = 1; node <= stall->rec->n; node++) {
-        add_timeouts(&all, why__options_of(stall, node));
+        if (why__last_of(stall, node) != NULL) {
+            add_timeouts(&all, why__options_of(stall, node));
+        }
 
-        /* A restart may have changed them. */
+        /* A restart may have changed them. An incarnation that ended in the
+         * first instant had no part in the time. */
         SIM_REC_FOR_EACH_BACK (at, stall->rec,
                                stall->activity->nodes[node].last) {
             const struct rec_record *r = sim_rec_get(stall->rec, at);
+            if (r->time_us <= stall->time.from_us) {
+                break;
+            }
             if (r->options != NULL) {
                 add_timeouts(&all, r->options);
-            }
-            if (at < stall->activity->first) {
-                break;
             }
         }
     }

@@ -225,9 +225,9 @@ Clients that give up do not wait for each answer, and their reads are not comman
 ## The settings in a report are those that the nodes had
 
   $ missed() { echo '{"duration": "2s", '"$1"', "expect": {"answered_within": "30ms", "reads_at_least": 999}}' | raftsim run - | unwrap; }
-  $ missed '"raft": {"by_node": [{"nodes": "all", "max_sessions": 1}]}, "workload": {"clients": 8, "start": "600ms", "operations": {"set": 1}}' |
-  >   pick -o '"max_sessions" is [0-9]+' | sort -u
-  "max_sessions" is 1
+  $ missed '"raft": {"by_node": [{"nodes": "all", "max_sessions": 1}]}, "workload": {"clients": 12, "rate": "max", "start": "600ms", "operations": {"set": 1}}' |
+  >   pick -o '"max_sessions" is [0-9]+( on node)?' | sort -u
+  "max_sessions" is 1 on node
   [1]
 
 A restart can change them.
@@ -242,4 +242,28 @@ A restart can change them.
   $ missed "$(restarts 700ms '"election_timeout": "150ms..300ms"')"', "raft": {"election_timeout": "5s..6s"}' |
   >   pick -o '"election_timeout" is [^.]*' | sort -u
   "election_timeout" is between 150ms and 6s
+  [1]
+
+The settings of a node that is down, or that restarts in the first instant, do not count.
+
+  $ timeouts() { # FAULTS
+  >   echo '{"duration": "3s", "faults": ['"$1"'], "expect": {"during": [{"from": "1s", "commits_at_least": 99}]}}' |
+  >     raftsim run - | unwrap | pick -o '"election_timeout" is [^.]*' | sort -u
+  > }
+  $ slow='"raft": {"election_timeout": "5s..6s"}'
+  $ timeouts '{"at": "500ms", "crash": "all"}, {"at": "1s", "restart": "all", '"$slow"'}'
+  "election_timeout" is between 5s and 6s
+  [1]
+  $ timeouts '{"at": "1s", "crash": "all"}, {"at": "1s", "restart": "all", '"$slow"'}'
+  "election_timeout" is between 5s and 6s
+  [1]
+  $ timeouts '{"at": "500ms", "crash": "all"}, {"at": "900ms", "restart": [1, 2], '"$slow"'}'
+  "election_timeout" is between 5s and 6s
+  [1]
+
+A session may have been closed under an earlier limit, so the reason for a wait quotes none.
+
+  $ missed "$(restarts 1s '"max_sessions": 4096')"', "raft": {"max_sessions": 1}, "workload": {"clients": 8, "start": "600ms", "operations": {"set": 1}}' |
+  >   pick -o 'its session had been closed [^)]*\)' | sort -u
+  its session had been closed (see "max_sessions")
   [1]

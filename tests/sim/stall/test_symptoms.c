@@ -634,7 +634,7 @@ Test(missed, a_setting_that_is_in_the_way_is_named)
                  "'expect': {'answers_at_least': 3000}",
          .says =
              {"In this run, # of # operations found their sessions closed, and "
-              "\"max_sessions\" is 2"},
+              "\"max_sessions\" is 2 on node #"},
          .lines = {"becomes leader of term 1"}},
         {.body =
              "'duration': '8s', 'members': [{'node': 1, 'priority': 9}, 2, 3], "
