@@ -284,6 +284,7 @@ static void start_process(struct sim_cluster *cluster,
         .machine_version = cluster->version,
         .image = &image,
         .kernel = machine->kernel,
+        .applies = &cluster->counts.applies,
         .served = &cluster->counts.served,
         .faults_are_over = &all->faults_are_over};
     machine->writes = machine->reads = 0;

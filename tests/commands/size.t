@@ -88,6 +88,21 @@ The topic `size`: large values, many waiting requests and a long lag.
   UNDECIDED: 1 run
   [1]
 
+## The same holds if a client program runs beside the glue (all)
+
+  $ ln -s ../build/tests/nodes/native/client .
+  $ check() {
+  >   echo '{"command": "./server {node} {nodes}", "election_timeout_ms": [150, 300], "state": true,
+  >     "addresses": ["127.0.0.1:{7000+node}", "127.0.0.1:{8000+node}"], "environment": {"DEFECT": "'"$1"'"},
+  >     "programs": [{"command": "./client check {nodes}"}]}' >mine.json
+  >   raftsim test --node mine.json --runs 1 -qv 2>&1 | unwrap | pick -o 'Large values were not tested|UNDECIDED: 1 run'
+  > }
+  $ check; check cuts_at_1000
+  UNDECIDED: 1 run
+  Large values were not tested
+  UNDECIDED: 1 run
+  [1]
+
 ## The verdict also says so if a stated limit rules them out (all)
 
   $ limited() {

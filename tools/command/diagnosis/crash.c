@@ -264,13 +264,6 @@ static void blame_no_node(struct diagnosis *diagnosis)
         "corrupted memory earlier; a build with -fsanitize=address shows where";
 }
 
-bool crash_is_fault(const struct child_end *end)
-{
-    return end->kind == CHILD_KILLED &&
-           (end->code == SIGABRT || end->code == SIGSEGV ||
-            end->code == SIGBUS || end->code == SIGFPE);
-}
-
 /* Returns whether the error names a source file of raftsim. The C library's
  * allocator has assertions too, which a node can trip. */
 static bool is_own_assertion(const struct crash_record *record,
@@ -369,7 +362,7 @@ struct crash crash_read(const struct child_end *end)
         blame_node(diagnosis, &call,
                    report.action != NULL ? report.action : action_of(end),
                    stack);
-    } else if (crash_is_fault(end)) {
+    } else if (child_has_crashed(end)) {
         blame_raftsim(diagnosis, is_own_assertion(record, &report));
     } else {
         blame_no_node(diagnosis);

@@ -22,9 +22,6 @@ struct crash {
 /* `end->record` has to be that of a process which ended within a run. */
 struct crash crash_read(const struct child_end *end);
 
-/* Returns whether a signal has ended the process that its own code raises. */
-bool crash_is_fault(const struct child_end *end);
-
 /* Sets the last lines that each node has printed, if `record` is not NULL. */
 void crash_add_printed(struct diagnosis *diagnosis,
                        const struct crash_record *record);

@@ -77,7 +77,8 @@ struct death death_read(const struct child_end *end)
     }
     bool is_in_node = call.function != SIM_FUNCTION_NONE ||
                       death.diagnosis.statement.location.n_frames > 0;
-    death.is_of_raftsim = !is_in_node && call.step > 0 && crash_is_fault(end);
+    death.is_of_raftsim =
+        !is_in_node && call.step > 0 && child_has_crashed(end);
     death.at = (struct sim_whereabouts){call.step, call.time_us,
                                         is_in_node ? call.node : SIM_NONE};
     return death;

@@ -530,6 +530,13 @@ void child_unshare(void *memory, size_t size)
     munmap(memory, size);
 }
 
+bool child_has_crashed(const struct child_end *end)
+{
+    return end->kind == CHILD_KILLED &&
+           (end->code == SIGABRT || end->code == SIGSEGV ||
+            end->code == SIGBUS || end->code == SIGFPE);
+}
+
 const char *child_signal_name(int number)
 {
     static const struct {

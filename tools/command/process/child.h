@@ -146,6 +146,9 @@ bool child_has_asan(void);
 void child_limit_own_memory(uint64_t bytes);
 uint64_t child_own_memory_limit(void); /* Returns that limit, or 0. */
 
+/* Returns whether it died of a signal that its own code raises. */
+bool child_has_crashed(const struct child_end *end);
+
 /* Returns a name such as "SIGSEGV", or NULL. A signal handler may call it. */
 const char *child_signal_name(int number);
 

@@ -1,5 +1,6 @@
 #include "tools/command/runner/smoke.h"
 
+#include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -160,6 +161,8 @@ static enum smoke_result run_in_fork(struct child_work *work,
     while (!child_wait(&child, CHILD_TURN_US)) {
     }
     child_finish(&child, CHILD_STOPPED);
+    /* The nodes have their own processes, so a crash here is raftsim's. */
+    assert(!child_has_crashed(&child.end));
     return child.end.kind == CHILD_EXITED && child.end.code <= SMOKE_REFUSED
                ? (enum smoke_result)child.end.code
                : SMOKE_INCONCLUSIVE;
