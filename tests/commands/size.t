@@ -103,6 +103,13 @@ The topic `size`: large values, many waiting requests and a long lag.
   UNDECIDED: 1 run
   [1]
 
+## A mistake that has nothing to do with the size is not taken for a cut (all)
+
+  $ ln -s ../build/tests/nodes/native/client .
+  $ sed '1a"programs": [{"command": "./client wrong {nodes}"}],' ../build/tests/nodes/native/with_state.json >mine.json
+  $ refused raftsim test --node mine.json --runs 1 -qv | unwrap | pick -o 'Large values were not tested|exits with 64'
+  exits with 64
+
 ## The verdict also says so if a stated limit rules them out (all)
 
   $ limited() {

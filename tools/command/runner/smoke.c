@@ -358,13 +358,22 @@ bool smoke_print_unstated_limit(const struct sim_node_type *type)
     return bytes > 0;
 }
 
+/* Returns whether the kit stops at commands of this size. If it also stops in a
+ * run with the shortest ones, their size is not the reason. */
+static bool stops_at(const struct sim_node_type *type, uint32_t bytes)
+{
+    return try_length(type, PROGRAM_PROPOSALS, bytes, 1) == SMOKE_REFUSED &&
+           try_length(type, PROGRAM_PROPOSALS, PROGRAM_MIN_COMMAND_BYTES, 1) !=
+               SMOKE_REFUSED;
+}
+
 bool smoke_cuts_commands(const struct sim_node_type *type, uint32_t bytes)
 {
     static const struct sim_node_type *last_type;
     static uint32_t last_bytes;
     static bool cuts;
     if (type != last_type || bytes != last_bytes) {
-        cuts = try_length(type, PROGRAM_PROPOSALS, bytes, 1) == SMOKE_REFUSED;
+        cuts = stops_at(type, bytes);
         last_type = type;
         last_bytes = bytes;
     }
@@ -382,8 +391,7 @@ uint64_t smoke_compose_support(const struct sim_node_type *type)
     static bool cuts_large;
     if (type != last_type) {
         last_type = type;
-        cuts_large = try_length(type, PROGRAM_PROPOSALS, COMPOSE_LARGE_BYTES,
-                                1) == SMOKE_REFUSED;
+        cuts_large = stops_at(type, COMPOSE_LARGE_BYTES);
     }
     return support & ~(COMPOSE_HUGE | (cuts_large ? COMPOSE_LARGE : 0));
 }
