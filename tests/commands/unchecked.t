@@ -136,7 +136,7 @@ A run that breaks a rule and misses an expectation needs both waivers.
   $ waive run --seed 2 --allow higher_term_wins; waive sweep --seeds 2..2 --allow higher_term_wins
   ALLOWED
   PASSED
-  $ raftsim test --node ./my.so --rules --runs 60 --no-shrink --allow majority_elects --json r.json >out
+  $ raftsim test --node ./my.so --rules --runs 60 --no-shrink --allow majority_elects --json r.json -q >out
   [1]
   $ grep -o 'also fails the check [a-z_]*' r.json | sort -u
   also fails the check higher_term_wins
