@@ -92,6 +92,7 @@ struct sim_wait {
     bool split; /* NO_MAJORITY: enough voters worked, but were partitioned */
     bool down, paused, hung; /* NO_MAJORITY: one of `nodes` was down, was
                                 paused, or had a hung disk */
+    uint32_t max_sessions;   /* SESSION_CLOSED: the cluster's limit */
     /* the clients' timeout, if the longest attempt lasted so long; else 0 */
     uint64_t timeout_us;
     /* NO_ANSWER, to a read: a server's limit on pending reads if low; else 0 */

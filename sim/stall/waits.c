@@ -116,12 +116,20 @@ static void blame_other(const struct sim_stall_observer *observer,
     }
 }
 
+/* Returns the present settings of the node that the client has asked last. */
+static const struct sim_node_options *
+options_of_server(const struct sim_cluster *cluster,
+                  const struct sim_wait *wait)
+{
+    return wait->node != SIM_NONE ? cluster->machines[wait->node].options
+                                  : &cluster->scenario->raft;
+}
+
 static void note_relevant_limits(const struct sim_cluster *cluster,
                                  struct sim_wait *wait)
 {
     const struct sim_scenario *scenario = cluster->scenario;
-    uint32_t max_reads =
-        cluster->machines[wait->node].options->max_pending_reads;
+    uint32_t max_reads = options_of_server(cluster, wait)->max_pending_reads;
     if (wait->left_us - wait->asked_us >= scenario->workload.timeout_us) {
         wait->timeout_us = scenario->workload.timeout_us;
     }
@@ -156,6 +164,7 @@ void stall__judge_wait(struct sim_wait_judge *judge, struct sim_wait *wait)
         backlog > cluster->scenario->workload.clients ? backlog : 0;
     if (wait->end == SIM_WAIT_FORGOTTEN) {
         wait->reason = SIM_WAIT_SESSION_CLOSED;
+        wait->max_sessions = options_of_server(cluster, wait)->max_sessions;
     } else if (lack.us > 0 && lack.us >= all_us / 3) {
         blame_no_majority(sim_timeline_at(timeline, lack.longest.from_us),
                           wait);
