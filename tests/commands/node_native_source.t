@@ -45,9 +45,10 @@ differs, so each line that is named also shows that tracing has not changed the 
   at state->term--;
   at commit--;
 
-## The glue may wait for the lock of the change, or crash before it is complete (all)
+## The glue may wait for the lock of the change, or crash in the code before or after it (all)
 
-  $ for trouble in locks fragile; do guilty commit,$trouble | pick '^at'; done
+  $ for trouble in locks before after; do guilty commit,$trouble | pick '^at'; done
+  at commit--;
   at commit--;
   at commit--;
 

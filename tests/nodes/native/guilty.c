@@ -3,8 +3,9 @@
  *
  *   term, commit, truncate, append   the wrong change
  *   locks    the glue takes the lock under which the change is made
- *   fragile  the glue crashes during most of the code around the change
- *   blind    it also crashes just before and after the change
+ *   before   the glue crashes during a computation before the change
+ *   after    the glue crashes during a computation after the change
+ *   blind    the glue crashes just before and after the change
  *   late     a long computation comes before the change
  *
  * Its state is a shared map, so a fork that wrote to it would change the run.
@@ -45,10 +46,12 @@ static void show(void *unused, uint64_t from, struct raftsim_view *view)
     }
 }
 
-static void compute(void)
+/* If the program's argument has the word, the glue crashes meanwhile, and for
+ * so long that a search by bisection has to meet that. */
+static void compute(const char *word)
 {
-    int turns = has("late") ? 1000000 : 100;
-    shown = has("fragile") ? NULL : state;
+    int turns = has("late") ? 1000000 : has(word) ? 2000 : 100;
+    shown = has(word) ? NULL : state;
     for (volatile int i = 0; i < turns; i++) {
     }
     shown = has("blind") ? NULL : state;
@@ -118,9 +121,9 @@ int main(int argc, char **argv)
     save();
 
     pthread_mutex_lock(&lock);
-    compute();
+    compute("before");
     break_rule();
-    compute();
+    compute("after");
     shown = state;
     pthread_mutex_unlock(&lock);
     save();
