@@ -49,7 +49,7 @@ hidden_defects = [
 test('search_hidden', python,
   args: [search_benchmark, '--only', ','.join(hidden_defects),
     '--runs', '70', '--require', '100'],
-  depends: [raftsim, sim_checkout],
+  depends: [raftsim, sim_checkout, native_programs],
   suite: ['mutants_long', 'long'],
   timeout: 0,
 )
@@ -71,7 +71,7 @@ test('search_benchmark', cram,
 
 test('search_scenarios', cram,
   args: [transcripts, '--only', '(long)', files('benchmark.t')],
-  depends: raftsim,
+  depends: [raftsim, native_programs],
   suite: ['mutants_long', 'long'],
   timeout: 0,
 )
