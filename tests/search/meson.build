@@ -46,13 +46,23 @@ hidden_defects = [
   'unrecorded-vote',
 ]
 
-test('search_hidden', python,
-  args: [search_benchmark, '--only', ','.join(hidden_defects),
-    '--runs', '70', '--require', '100'],
-  depends: [raftsim, sim_checkout, native_programs],
-  suite: ['mutants_long', 'long'],
-  timeout: 0,
-)
+# These build Rafts in Go and in C++.
+if has_native and has_cpp and find_program('go', required: false).found()
+  test('search_hidden', python,
+    args: [search_benchmark, '--only', ','.join(hidden_defects),
+      '--runs', '70', '--require', '100'],
+    depends: [raftsim, sim_checkout, native_programs],
+    suite: ['mutants_long', 'long'],
+    timeout: 0,
+  )
+
+  test('search_scenarios', cram,
+    args: [transcripts, '--only', '(long)', files('benchmark.t')],
+    depends: [raftsim, native_programs],
+    suite: ['mutants_long', 'long'],
+    timeout: 0,
+  )
+endif
 
 test('search_mutants', python,
   args: [search_benchmark, '--only', ','.join(['builtin'] + mutants.keys()),
@@ -67,11 +77,4 @@ test('search_benchmark', cram,
   depends: raftsim,
   suite: ['mutants', 'slower'],
   timeout: 600,
-)
-
-test('search_scenarios', cram,
-  args: [transcripts, '--only', '(long)', files('benchmark.t')],
-  depends: [raftsim, native_programs],
-  suite: ['mutants_long', 'long'],
-  timeout: 0,
 )
