@@ -134,7 +134,9 @@ commit() { # GIT_OPTION...
 make_given() {
     mkdir "$given" "$given/project"
     if [ -e .git ]; then
-        git -c safe.directory='*' clone --quiet --bare --no-hardlinks . "$repository"
+        # The systems cannot reach objects that this clone borrows from another.
+        git -c safe.directory='*' clone --quiet --bare --no-hardlinks --dissociate \
+            . "$repository"
     else
         git init --quiet --bare "$repository"
     fi
