@@ -123,4 +123,13 @@ says 'the server raftkv: the distribution has no package libuv1-dev'
 meson configure build -Dserver=disabled >"$scratch/out"
 set_up true 1
 says 'Server raftkv: in build/: disabled (FAILED'
+
+# A stage that fails shows its output, even if that is not all text.
+stand_in meson <<'END'
+printf 'a zero\0\nthe reason\n'
+exit 1
+END
+rm -r build
+set_up '' 1 --no-install
+grep -aqx 'the reason' "$scratch/out" || fail "the output of a failed stage is not shown"
 echo "packages that come and go are noticed, and what is left out is named"
