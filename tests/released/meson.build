@@ -66,6 +66,13 @@ test('released_1_2', cram, args: [transcripts, files('e927cb26.t')],
   timeout: 900,
 )
 
+test('released_1_3', cram, args: [transcripts, files('f2c8f40b.t')],
+  depends: command_needs,
+  env: transcript_environment,
+  suite: ['released', 'slower'],
+  timeout: 900,
+)
+
 test('released_baselines', cram, args: [transcripts, files('baselines.t')],
   depends: command_needs,
   env: transcript_environment,
