@@ -143,6 +143,44 @@ struct sim_quantity sim_duration(uint64_t us)
     return exactly(us, one, unit);
 }
 
+struct sim_quantity sim_instant(uint64_t us, unsigned decimals)
+{
+    uint64_t last_digit_us = 1;
+    for (unsigned i = decimals; i < SIM_EXACT_DECIMALS; i++) {
+        last_digit_us *= 10;
+    }
+    return sim_seconds_cut(us + last_digit_us / 2, decimals);
+}
+
+struct sim_quantity sim_span(uint64_t us)
+{
+    return us >= US_PER_S ? exactly(us, US_PER_S, " s")
+                          : exactly(us, 1000, " ms");
+}
+
+struct sim_quantity sim_span_beside(uint64_t us, uint64_t limit_us)
+{
+    uint64_t rounded_us = (us + 500) / 1000 * 1000;
+    bool compares_alike = (rounded_us < limit_us) == (us < limit_us) &&
+                          (rounded_us > limit_us) == (us > limit_us);
+    return sim_span(compares_alike && rounded_us > 0 ? rounded_us : us);
+}
+
+struct sim_quantity sim_with_commas(uint64_t number)
+{
+    struct sim_quantity grouped = {""};
+    char digits[sizeof grouped.text];
+    int size = snprintf(digits, sizeof digits, "%" PRIu64, number);
+    size_t end = 0;
+    for (int i = 0; i < size; i++) {
+        if (i > 0 && (size - i) % 3 == 0) {
+            grouped.text[end++] = ',';
+        }
+        grouped.text[end++] = digits[i];
+    }
+    return grouped;
+}
+
 struct sim_quantity sim_percent(uint32_t ppm)
 {
     return exactly(ppm, PPM_PER_PERCENT, "%");

@@ -61,6 +61,23 @@ struct sim_quantity sim_seconds_cut(uint64_t us, unsigned decimals);
 /* Returns "1.5s", "250ms" or "12us": exact, and as a scenario writes it. */
 struct sim_quantity sim_duration(uint64_t us);
 
+/* A screen shows an instant with this many decimals, unless it needs more. */
+#define SIM_USUAL_DECIMALS 3u
+#define SIM_EXACT_DECIMALS 6u
+
+/* Returns an instant for a screen: "2.160 s", rounded to 1 to 6 decimals. */
+struct sim_quantity sim_instant(uint64_t us, unsigned decimals);
+
+/* Returns a length of time for a screen, exactly: "1.5 s" or "0.25 ms". */
+struct sim_quantity sim_span(uint64_t us);
+
+/* Returns sim_span() in whole milliseconds. It keeps all digits if rounding
+ * would give 0, or change how the time compares with `limit_us`. */
+struct sim_quantity sim_span_beside(uint64_t us, uint64_t limit_us);
+
+/* Returns 1234567 as "1,234,567". */
+struct sim_quantity sim_with_commas(uint64_t number);
+
 /* Returns "0.05%" for 500 parts per million: exact, in few digits. */
 struct sim_quantity sim_percent(uint32_t ppm);
 

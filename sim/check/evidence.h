@@ -48,6 +48,9 @@ struct sim_evidence_item {
 
 #define SIM_MAX_EVIDENCE 8u
 
+/* The label of a read whose value the other operations have replaced. */
+#define SIM_EVIDENCE_STALE "stale"
+
 /* Room for a headline, its NUL included. */
 #define SIM_HEADLINE_SIZE 96u
 

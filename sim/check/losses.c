@@ -4,6 +4,7 @@
 #include <inttypes.h>
 
 #include "sim/check/internal.h"
+#include "sim/configuration.h"
 
 static bool is_same(struct sim_hard_state a, struct sim_hard_state b)
 {
@@ -42,6 +43,8 @@ void sim_checker_lose(struct sim_checker *checker, uint32_t node,
     loser->emptied = durable == SIM_ROOT && hard_state.term == 0;
 }
 
+#define SEQUEL ", which Raft need not survive. After that, "
+
 void checker__add_losses(const struct sim_checker *checker,
                          struct sim_text *text)
 {
@@ -51,16 +54,18 @@ void checker__add_losses(const struct sim_checker *checker,
         return;
     }
     if (n > 1) {
+        char nodes[SIM_CONFIGURATION_TEXT_SIZE];
+        sim_set_describe(&checker->lossy_nodes, nodes);
         sim_text_add(text,
-                     "the disks of %u nodes lost writes that they had reported "
-                     "as durable (node %u ",
-                     n, loss->node);
-    } else {
-        sim_text_add(
-            text,
-            "the disk of node %u lost writes that it had reported as durable (",
-            loss->node);
+                     "the disks of nodes %s lost writes that they had reported "
+                     "as durable%s",
+                     nodes, SEQUEL);
+        return;
     }
+    sim_text_add(
+        text,
+        "the disk of node %u lost writes that it had reported as durable (",
+        loss->node);
     sim_text_add(text, "at %s: ", sim_seconds(loss->time_us).text);
     if (loss->first == loss->last) {
         sim_text_add(text, "entry %" PRIu64, loss->first);
@@ -72,5 +77,5 @@ void checker__add_losses(const struct sim_checker *checker,
         sim_text_add(text, "%s%s", loss->first <= loss->last ? ", and " : "",
                      checker__hard_state(loss->before).text);
     }
-    sim_text_put(text, "), which Raft need not survive. After that, ");
+    sim_text_put(text, ")" SEQUEL);
 }

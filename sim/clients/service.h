@@ -27,12 +27,6 @@ void sim_clients_offer(struct sim_clients *clients,
 /* Stops the workload after this number of responses. 0 means never. */
 void sim_clients_stop_after(struct sim_clients *clients, uint64_t answers);
 
-/* Starts a request of the scenario's script. `way`: set, append or delete. */
-void sim_clients_submit(struct sim_clients *clients, uint64_t now_us,
-                        const struct sim_client_order *request,
-                        enum sim_write_way way,
-                        struct sim_client_action *action);
-
 /* Returns whether clients may append, delete, or set a key only once. */
 bool sim_clients_leave_lasting_state(const struct sim_clients *clients);
 

@@ -218,7 +218,8 @@ void clients__wait_begins(struct sim_clients *clients, struct client *client,
 {
     struct client_wait *own = &client->wait;
     struct outage *outage = &clients->waits->outages[kind_of(client)];
-    if (client->kind == CLIENT_PROBE || clients->waits->are_ignored) {
+    if (client->kind == CLIENT_PROBE || clients->waits->are_ignored ||
+        clients__is_sent_once(client)) {
         return;
     }
     if (own->given_up == 0 || own->ended_us != now_us) {

@@ -6,6 +6,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/remarks.h"
 #include "sim/base/text.h"
+#include "sim/configuration.h"
 
 static struct window_state *begun(const struct sim_expect_tracker *tracker,
                                   size_t i)
@@ -78,12 +79,22 @@ static void open_window(struct sim_expect_tracker *tracker,
     tracker->n_awaiting += state->awaits_election;
 }
 
+static void keep_end(struct window_state *state,
+                     const struct sim_expect_sample *sample)
+{
+    state->end = *sample;
+    if (sample->members != NULL) {
+        state->end_voters = sample->members->voters;
+        state->ends_joint = sim_configuration_is_joint(sample->members);
+    }
+}
+
 static void close_window(struct sim_expect_tracker *tracker,
                          struct window_state *state, uint64_t now_us,
                          const struct sim_expect_sample *sample)
 {
     uint64_t until_us = state->window->until_us;
-    state->end = *sample;
+    keep_end(state, sample);
     state->end_us = until_us < now_us ? until_us : now_us;
     state->is_checked = true;
     expect__check(tracker, state, state->end_us, sample);
@@ -249,7 +260,7 @@ static void check_open_window(struct sim_expect_tracker *tracker,
                               const struct sim_expect_sample *sample)
 {
     uint32_t n_kept = tracker->n_missed;
-    state->end = *sample;
+    keep_end(state, sample);
     expect__check(tracker, state, now_us, sample);
     for (uint32_t i = n_kept; i < tracker->n_missed; i++) {
         const struct missed missed = tracker->missed[i];
@@ -292,7 +303,8 @@ uint32_t sim_expect_finish(struct sim_expect_tracker *tracker, uint64_t now_us,
                            struct sim_expect_miss misses[SIM_EXPECT_MAX_MISSES])
 {
     sim_expect_advance(tracker, now_us, sample);
-    if (!tracker->ended) {
+    bool is_stopped = !tracker->ended;
+    if (is_stopped) {
         sim_expect_end(tracker, now_us, sample, false);
         mark_early_misses(tracker, now_us);
         for (uint32_t i = 0; i < tracker->count; i++) {
@@ -305,10 +317,12 @@ uint32_t sim_expect_finish(struct sim_expect_tracker *tracker, uint64_t now_us,
     }
     if (is_cut_short(tracker, violation)) {
         tracker->n_missed = tracker->n_missed_by_end;
-        for (uint32_t i = 0; i < tracker->count; i++) {
-            struct window_state *state = &tracker->windows[i];
-            state->is_checked &= state->window->until_us != SIM_UNLIMITED;
-        }
+        is_stopped = true;
+    }
+    /* What holds up to a violation need not hold up to the end of the run. */
+    for (uint32_t i = 0; is_stopped && i < tracker->count; i++) {
+        struct window_state *state = &tracker->windows[i];
+        state->is_checked &= state->window->until_us != SIM_UNLIMITED;
     }
     check_violation(tracker, violation);
     for (uint32_t i = 0; i < tracker->n_missed; i++) {

@@ -57,6 +57,9 @@ struct window_state {
 
     /* The rest is set when it closes. `end` keeps only its counts. */
     struct sim_expect_sample end;
+    struct sim_set
+        end_voters; /* Those of `end.members`, unless that is NULL. */
+    bool ends_joint;
     uint64_t end_us;
     uint64_t n_waits, longest_wait_us; /* Only with `wait_window`. */
     bool is_checked; /* Its time had come, and its misses count. */

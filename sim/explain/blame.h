@@ -50,7 +50,7 @@ struct sim_old_acks {
 
 /* What is known of a stall. */
 struct sim_stall_summary {
-    char text[640]; /* Sentences on its faults and on what the nodes did. */
+    char text[3072]; /* The tables of its nodes and messages (tables.h). */
     /* The request that keeps failing, such as "append_request rejected", or
      * empty. Stalls with the same `exchange` are grouped. */
     char exchange[48];

@@ -9,18 +9,6 @@
  * up. */
 #define NAMED_DIRECTIONS 3u
 
-/* An event is told in the present tense, and a time span in the past. */
-struct tense {
-    const char *all_alone, *split, *blocked;
-};
-
-static const struct tense present_tense = {"no node reaches any other",
-                                           "by itself, it causes a split into ",
-                                           "no message passes"};
-static const struct tense past_tense = {"no node reached any other",
-                                        "the network was split into ",
-                                        "no message passed"};
-
 /* Returns the peers whose links from `node` are cut, or if !`cut`, degraded. */
 static struct sim_set faulty_peers(const struct sim_epoch *epoch, bool cut,
                                    uint32_t node, const struct sim_set *among)
@@ -111,10 +99,9 @@ static void add_partition(struct sim_text *text, const struct sim_epoch *epoch,
     }
 }
 
-/* Adds the cut links after the words `before`, or nothing if none is cut. The
+/* Adds the cut links after a colon, or nothing if none is cut. The
  * sides of a split name all nodes that run. */
-static void add_cuts(struct sim_text *text, const char *before,
-                     const struct tense *tense, const struct sim_epoch *epoch,
+static void add_cuts(struct sim_text *text, const struct sim_epoch *epoch,
                      const struct sim_set *among)
 {
     struct sim_set all = sim_epoch_nodes(epoch, 0);
@@ -124,14 +111,14 @@ static void add_cuts(struct sim_text *text, const char *before,
         return;
     }
     uint32_t groups = count_groups(epoch, &all);
-    sim_text_put(text, before);
+    sim_text_put(text, ": ");
     if (groups > NAMED_DIRECTIONS && groups == sim_set_count(&all)) {
-        sim_text_put(text, tense->all_alone);
+        sim_text_put(text, "no node reaches any other");
     } else if (groups > 0) {
-        sim_text_put(text, tense->split);
+        sim_text_put(text, "by itself, it causes a split into ");
         add_partition(text, epoch, &all);
     } else {
-        sim_text_put(text, tense->blocked);
+        sim_text_put(text, "no message passes");
         add_directions(text, epoch, true, &running);
     }
 }
@@ -166,7 +153,7 @@ void why__add_links(struct sim_text *text, const struct sim_world_event *fault,
         }
     }
     if (cuts) {
-        add_cuts(text, ": ", &present_tense, alone, &all);
+        add_cuts(text, alone, &all);
     } else {
         sim_text_put(text, ":");
         add_directions(text, alone, false, &all);
@@ -174,16 +161,4 @@ void why__add_links(struct sim_text *text, const struct sim_world_event *fault,
     add_nodes_if_any(text, "; no client reaches ", &unreached);
     add_nodes_if_any(text, "; no client hears ", &unheard);
     sim_timeline_free(&timeline);
-}
-
-void why__add_link_faults(struct sim_text *text, const struct sim_epoch *epoch)
-{
-    struct sim_set all = sim_epoch_nodes(epoch, 0);
-    struct sim_set running = sim_epoch_running(epoch, &all);
-    bool is_degraded = has_faulty_links(epoch, false, &running);
-    if (is_degraded) {
-        sim_text_put(text, "a fault delayed or dropped messages");
-        add_directions(text, epoch, false, &running);
-    }
-    add_cuts(text, is_degraded ? ", and " : "", &past_tense, epoch, &running);
 }

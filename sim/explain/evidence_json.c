@@ -10,6 +10,7 @@
 #include "sim/scenario/action_table.h"
 #include "sim/stall/exchange.h"
 #include "sim/trace/operations.h"
+#include <stdlib.h>
 
 /* A picture cannot show more messages of one step than this. */
 #define MAX_MESSAGES 16u
@@ -411,24 +412,33 @@ static void show_symptom(const struct sim_recorder *rec,
     }
 }
 
-static void put_report(const struct sim_stall_report *report,
+/* The page shows the tables in a panel of this width. */
+#define TABLE_COLUMNS 80u
+
+static void put_tables(const struct sim_tables *tables,
                        struct sim_json_writer *json)
 {
-    static const char *const names[SIM_STALL_PART_COUNT] = {
-        [SIM_STALL_CONDITIONS] = "conditions",
-        [SIM_STALL_STATE] = "state",
-        [SIM_STALL_ACTIVITY] = "activity",
-        [SIM_STALL_EXCHANGE] = "exchange",
-        [SIM_STALL_STEPS] = "steps"};
+    static const char *const names[SIM_TABLES_PART_COUNT] = {
+        [SIM_TABLES_EVENTS] = "events",
+        [SIM_TABLES_NODES] = "nodes",
+        [SIM_TABLES_INPUTS] = "inputs",
+        [SIM_TABLES_MESSAGES] = "messages",
+        [SIM_TABLES_OPERATIONS] = "operations",
+        [SIM_TABLES_READ] = "read"};
     sim_json_open_list(json, "report");
-    for (enum sim_stall_part part = 0; part < SIM_STALL_PART_COUNT; part++) {
-        if (report->parts[part].size > 0) {
-            sim_json_open_object(json, NULL);
-            sim_json_put_text(json, "title", sim_stall_part_title(part));
-            sim_json_put_text(json, "text", report->parts[part].bytes);
-            sim_json_put_text(json, "name", names[part]);
-            sim_json_close_object(json);
+    for (size_t part = 0; part < SIM_TABLES_PART_COUNT; part++) {
+        const struct sim_grid *grid = &tables->parts[part];
+        if (sim_grid_rows(grid) == 0) {
+            continue;
         }
+        struct sim_text text = {0};
+        sim_grid_add(&text, grid, (struct sim_margins){0, TABLE_COLUMNS});
+        sim_json_open_object(json, NULL);
+        sim_json_put_text(json, "title", grid->title.text);
+        sim_json_put_text(json, "text", text.bytes);
+        sim_json_put_text(json, "name", names[part]);
+        sim_json_close_object(json);
+        free(text.bytes);
     }
     sim_json_close_list(json);
 }
@@ -447,9 +457,7 @@ static void put_failure(const struct why_case *failure,
         next = sim_rec_count_before(rec, time.until_us + 1);
         show_symptom(rec, failure->symptom, &evidence);
     }
-    if (failure->report != NULL) {
-        put_report(failure->report, json);
-    }
+    put_tables(failure->tables, json);
     put_evidence(failure, &evidence, next, json);
     sim_json_close_object(json);
 }

@@ -22,7 +22,7 @@
 #define SIM_WHY_EVIDENCE_JSON_H
 
 #include "sim/base/json_write.h"
-#include "sim/explain/stall_report.h"
+#include "sim/explain/tables.h"
 #include "sim/explain/why.h"
 #include "sim/stall/stall.h"
 
@@ -34,7 +34,7 @@ struct why_case {
     struct sim_evidence evidence;      /* the failed check's values, or empty */
     /* what the run failed to do, if it stalled; else NULL */
     const struct sim_symptom *symptom;
-    const struct sim_stall_report *report; /* NULL unless progress failed */
+    const struct sim_tables *tables;
 };
 
 /* Writes the object that is described above, under the key `name`. */

@@ -11,6 +11,7 @@
 #include "sim/model/log_tree.h"
 #include "sim/model/phrases.h"
 #include "sim/node.h"
+#include "sim/record/index.h"
 #include "sim/record/phrases.h"
 #include "sim/record/queries.h"
 
@@ -25,15 +26,6 @@
 /* With more nodes, equal rows are joined without --all. */
 #define DEFAULT_ROWS 9u
 
-struct node_state {
-    bool is_up;
-    struct sim_view view;
-    sim_tip log;
-    /* Those that it counts by. NULL if it is down, or they cannot be read. */
-    const struct sim_configuration *members;
-    uint64_t change_index; /* The last change of the members in its log. */
-};
-
 /* Consecutive indexes that look alike in each log. */
 struct column {
     uint64_t first, last;
@@ -44,7 +36,7 @@ struct table {
     const struct sim_log_tree *tree;
     const struct rec_machine *machine; /* Says what the nodes show. */
     uint32_t n_nodes;
-    struct node_state nodes[SIM_MAX_NODES + 1];
+    struct sim_why_node nodes[SIM_MAX_NODES + 1];
     int term_width, commit_width;
     struct column *columns;
     size_t n_columns, capacity;
@@ -54,27 +46,29 @@ struct table {
 
 /* --- the nodes ------------------------------------------------------------ */
 
-static struct node_state state_of(const struct sim_recorder *rec, uint32_t node,
-                                  uint32_t record)
+struct sim_why_node sim_why_node_at(const struct sim_recorder *rec,
+                                    uint32_t node, uint32_t record)
 {
     uint32_t latest = sim_rec_at(rec, node, record);
     if (latest == REC_NONE) {
-        return (struct node_state){.log = SIM_NO_TIP};
+        return (struct sim_why_node){.log = SIM_NO_TIP};
     }
 
     const struct rec_record *memory = sim_rec_get(rec, latest);
-    const struct rec_record *disk = sim_rec_disk(rec, node, record);
     bool is_up = memory->kind != REC_CRASH;
     if (is_up || rec->machines[node].traits.owns_storage) {
-        return (struct node_state){is_up, memory->view, memory->tip,
-                                   is_up ? sim_rec_members_of(rec, latest)
-                                         : NULL,
-                                   sim_rec_change_in(rec, memory->tip).index};
+        return (struct sim_why_node){is_up, memory->view, memory->tip,
+                                     is_up ? sim_rec_members_of(rec, latest)
+                                           : NULL,
+                                     sim_rec_change_in(rec, memory->tip).index};
     }
-    return (struct node_state){.view.hard_state = disk->disk, .log = disk->tip};
+    const struct rec_record *disk =
+        sim_rec_get(rec, sim_rec_last_disk(rec, node, record));
+    return (struct sim_why_node){.view.hard_state = disk->disk,
+                                 .log = disk->tip};
 }
 
-static bool has_started(const struct node_state *node)
+static bool has_started(const struct sim_why_node *node)
 {
     return node->log != SIM_NO_TIP;
 }
@@ -98,7 +92,7 @@ static struct sim_phrase field(uint64_t value, bool exists, bool is_hidden)
 }
 
 static const char *role_of(const struct table *table,
-                           const struct node_state *node)
+                           const struct sim_why_node *node)
 {
     if (!node->is_up) {
         return has_started(node) ? "down" : "not started";
@@ -114,7 +108,7 @@ static struct sim_phrase state_heading(const struct table *table)
 }
 
 static void add_node(struct sim_text *text, const struct table *table,
-                     const struct node_state *node)
+                     const struct sim_why_node *node)
 {
     const struct sim_traits *traits = &table->machine->traits;
     struct sim_hard_state hard = node->view.hard_state;
@@ -133,7 +127,7 @@ static void add_node(struct sim_text *text, const struct table *table,
 
 static uint64_t log_length(const struct table *table, uint32_t id)
 {
-    const struct node_state *node = &table->nodes[id];
+    const struct sim_why_node *node = &table->nodes[id];
     return has_started(node) && !table->machine->traits.hides_commits
                ? sim_log_tree_position(table->tree, node->log).index
                : 0;
@@ -351,7 +345,7 @@ static void add_notes(struct sim_text *text, const struct table *table)
 
     bool has_crashed = false;
     for (uint32_t id = 1; id <= table->n_nodes; id++) {
-        const struct node_state *node = &table->nodes[id];
+        const struct sim_why_node *node = &table->nodes[id];
         has_crashed = has_crashed || (!node->is_up && has_started(node));
     }
     if (has_crashed && !traits->hides_role) {
@@ -362,21 +356,21 @@ static void add_notes(struct sim_text *text, const struct table *table)
     }
 }
 
-static bool has_same_snapshot(const struct node_state *a,
-                              const struct node_state *b)
+static bool has_same_snapshot(const struct sim_why_node *a,
+                              const struct sim_why_node *b)
 {
     return sim_position_compare(a->view.snapshot, b->view.snapshot) == 0;
 }
 
 /* Returns the index of a change that the node has not committed, or 0. */
-static uint64_t open_change(const struct node_state *node)
+static uint64_t open_change(const struct sim_why_node *node)
 {
     return node->change_index > node->view.commit_index ? node->change_index
                                                         : 0;
 }
 
-static bool has_same_members(const struct node_state *a,
-                             const struct node_state *b)
+static bool has_same_members(const struct sim_why_node *a,
+                             const struct sim_why_node *b)
 {
     return b->members != NULL && open_change(a) == open_change(b) &&
            sim_configuration_equal(a->members, b->members);
@@ -384,8 +378,8 @@ static bool has_same_members(const struct node_state *a,
 
 /* Returns the nodes that are like node `id`, or none if an earlier one is. */
 static struct sim_set group_of(const struct table *table, uint32_t id,
-                               bool (*is_alike)(const struct node_state *,
-                                                const struct node_state *))
+                               bool (*is_alike)(const struct sim_why_node *,
+                                                const struct sim_why_node *))
 {
     struct sim_set group = {{0}};
     for (uint32_t other = 1; other <= table->n_nodes; other++) {
@@ -426,7 +420,7 @@ static void add_members(struct sim_text *text, const struct table *table)
 {
     struct sim_text lines = {0};
     for (uint32_t id = 1; id <= table->n_nodes; id++) {
-        const struct node_state *node = &table->nodes[id];
+        const struct sim_why_node *node = &table->nodes[id];
         struct sim_set group = node->members != NULL
                                    ? group_of(table, id, has_same_members)
                                    : (struct sim_set){{0}};
@@ -473,8 +467,8 @@ void sim_why_add_state_table(struct sim_text *text,
                           .commit_width = (int)strlen("commit")};
     uint64_t last_index = 0;
     for (uint32_t id = 1; id <= rec->n; id++) {
-        struct node_state *node = &table.nodes[id];
-        *node = state_of(rec, id, record);
+        struct sim_why_node *node = &table.nodes[id];
+        *node = sim_why_node_at(rec, id, record);
         widen(&table.term_width, number(node->view.hard_state.term));
         widen(&table.commit_width, number(node->view.commit_index));
         last_index = sim_max(last_index, log_length(&table, id));

@@ -1,6 +1,7 @@
 /* Applies and undoes each action of a scenario; the table at the end lists the
  * handlers. One that applies returns whether it took effect. Faults overlap
  * freely, so an undo looks at those that remain. */
+#include "sim/clients/script.h"
 #include "sim/clients/service.h"
 #include "sim/faults/injector_internal.h"
 #include "sim/scenario/action_table.h"
@@ -304,7 +305,7 @@ static bool send_request(struct sim_injector *injector,
         .operation = operation_of(action),
         .node = node,
         .key = action->key,
-        .value = action->value,
+        .value = action->kind == SIM_ACTION_PROPOSE ? action->value : NULL,
         .name = action->client,
         .step = step_of(injector->cluster->scenario, action),
     };
@@ -323,8 +324,8 @@ static bool send_request(struct sim_injector *injector,
         }
         return has_read;
     }
-    sim_clients_submit(injector->clients, now_us, &request, action->write_way,
-                       &what);
+    const struct sim_script_manner manner = {action->write_way, action->once};
+    sim_clients_submit(injector->clients, now_us, &request, manner, &what);
     sim_cluster_carry_out(injector->cluster, &what);
     return true;
 }

@@ -55,11 +55,11 @@ static void remark_step(struct sim_faults *faults, uint32_t i, bool run_ended,
         const char *idle = why_step_was_idle(faults, i);
         if (idle != NULL) {
             sim_remarks_add(remarks, kind_of(fault), pointer.text,
-                            "the step \"%s\" had no effect: %s", name, idle);
+                            "the fault \"%s\" had no effect: %s", name, idle);
         }
     } else if (run_ended && fault->optional) {
         sim_remarks_add(remarks, SIM_REMARK_OPTIONAL, pointer.text,
-                        "the optional step \"%s\" %s: %s", name,
+                        "the optional fault \"%s\" %s: %s", name,
                         sim_action_missed(&fault->action),
                         sim_faults_reason(faults, i));
     }

@@ -602,7 +602,7 @@ const struct liveness_check audit__checks[] = {
      .state = audit__last_requests_state,
      .outlasts_leader = true,
      .in_every_run = true},
-    {"commit a single command", .applies = knows_leaders, .attempt = write_once,
+    {"complete a write", .applies = knows_leaders, .attempt = write_once,
      .state = is_served, .violation = SIM_CHECK_REQUEST_NOT_ANSWERED,
      .symptom = SIM_SYMPTOM_FEW_COMMITS},
     {"serve a read", .is_for = has_state, .applies = has_reads,

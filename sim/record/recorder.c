@@ -176,7 +176,7 @@ void sim_recorder_free(struct sim_recorder *rec)
     free(rec->machines);
     free(rec->records);
     free(rec->messages);
-    free(rec->contents);
+    free(rec->packets);
     free(rec->operations);
     free(rec->ready);
     free(rec->departed);
@@ -483,11 +483,12 @@ uint32_t sim_recorder_send(struct sim_recorder *rec, uint32_t node, uint32_t to,
     return (uint32_t)rec->n_messages++;
 }
 
-void sim_recorder_contents(struct sim_recorder *rec, const char *text)
+void sim_recorder_packet(struct sim_recorder *rec, struct rec_packet packet,
+                         const char *text)
 {
-    assert(rec->n_contents < rec->n_messages);
-    size_t offset = keep_text(rec, text, strlen(text));
-    SIM_PUSH(rec->contents, rec->n_contents, rec->contents_capacity, offset);
+    packet.time_us = rec->time_us;
+    packet.text = text != NULL ? keep_text(rec, text, strlen(text)) : SIZE_MAX;
+    SIM_PUSH(rec->packets, rec->n_packets, rec->packets_capacity, packet);
 }
 
 void sim_recorder_leaves(struct sim_recorder *rec, uint32_t number)

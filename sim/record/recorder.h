@@ -144,6 +144,18 @@ struct rec_message {
     struct sim_message message;
 };
 
+/* A packet that has left a node or was lost. Unlike the messages, these include
+ * all that a simulated kernel sends, such as a refused connection. */
+struct rec_packet {
+    uint64_t time_us;
+    size_t text; /* Its description's offset in `texts`, or SIZE_MAX. */
+    uint8_t from, to;
+    bool is_loss; /* It records the loss of a packet that has left before. */
+    bool is_of_kernel;         /* It has none of the node's data. */
+    bool granted, has_entries; /* As in its struct sim_message. */
+    enum sim_message_kind kind;
+};
+
 /* A client's operation, kept here because the history may forget it. */
 struct rec_operation {
     uint32_t client;
@@ -179,11 +191,11 @@ struct sim_recorder {
     size_t n_messages, messages_capacity;
     bool has_opaque_messages;   /* Some were SIM_MESSAGE_OTHER. */
     bool has_readable_messages; /* Some were of another kind. */
-    /* If the owner sets this before the run, `contents` has the offset of each
-     * message's description in `texts`. That is expensive. */
+    struct rec_packet
+        *packets; /* In the order of time; only with `is_shown`. */
+    size_t n_packets, packets_capacity;
+    /* If the owner sets this, packets get a description. That is expensive. */
     bool keeps_contents;
-    size_t *contents;
-    size_t n_contents, contents_capacity;
     struct rec_operation *operations; /* The index is their number. */
     size_t n_operations, operations_capacity;
     struct rec_ready *ready;
@@ -246,13 +258,17 @@ void sim_recorder_crash(struct sim_recorder *rec, uint32_t node, bool by_write);
  * write. Returns the message's `number` for the two functions below. */
 uint32_t sim_recorder_send(struct sim_recorder *rec, uint32_t node, uint32_t to,
                            const struct sim_message *message);
-/* Records the description of that message, for `keeps_contents`. */
-void sim_recorder_contents(struct sim_recorder *rec, const char *text);
 /* Records that the message leaves its machine. */
 void sim_recorder_leaves(struct sim_recorder *rec, uint32_t number);
 /* Records why a copy of the message was lost, unless another arrived. */
 void sim_recorder_lost(struct sim_recorder *rec, uint32_t number,
                        enum rec_outcome outcome);
+
+/* Records a packet, with its time and the description `text`, which may be
+ * NULL.
+ */
+void sim_recorder_packet(struct sim_recorder *rec, struct rec_packet packet,
+                         const char *text);
 
 /* Records a copy of the event. Its actions must outlive the recorder. */
 void sim_recorder_event(struct sim_recorder *rec,

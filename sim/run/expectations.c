@@ -14,6 +14,7 @@
 #include "sim/check/checker.h"
 #include "sim/expect/expect.h"
 #include "sim/expect/listing.h"
+#include "sim/expect/requests.h"
 #include "sim/liveness/audit.h"
 #include "sim/liveness/majority.h"
 #include "sim/liveness/progress.h"
@@ -267,7 +268,8 @@ static const char *why_unchecked(const struct sim_simulation *simulation,
                                  const struct key *key)
 {
     if (!has_regular_end(simulation)) {
-        return "the run ended early";
+        return simulation->is_complete ? "a failure ended the run"
+                                       : "the run ended early";
     }
     return simulation->cluster->checker == NULL
                ? "--no-checks turns it off"
@@ -296,22 +298,32 @@ static void add_key(const struct sim_simulation *simulation,
             : sim_phrase("%s", key->name);
     const char *miss = miss_of(result, pointer.text);
     const char *reason = why_unchecked(simulation, key);
-    if (key->flag == NO_FLAG && result->violated &&
-        result->violation.property == SIM_PROGRESS) {
-        miss = sim_result_headline(result);
+    bool has_stalled = key->flag == NO_FLAG && result->violated &&
+                       result->violation.property == SIM_PROGRESS;
+
+    struct sim_text text = {0};
+    enum sim_expectation_result outcome = SIM_EXPECTATION_MET;
+    if (has_stalled || miss != NULL) {
+        outcome = SIM_EXPECTATION_MISSED;
+        sim_text_put(&text, has_stalled ? sim_result_headline(result) : miss);
+    } else if (reason != NULL) {
+        outcome = SIM_EXPECTATION_NOT_CHECKED;
+        sim_text_put(&text, reason);
+    } else {
+        key->add_measured(&text, simulation);
     }
 
-    if (miss != NULL || reason != NULL) {
-        sim_expectations_add(list, pointer.text, title.text,
-                             miss != NULL ? SIM_EXPECTATION_MISSED
-                                          : SIM_EXPECTATION_NOT_CHECKED,
-                             "%s", miss != NULL ? miss : reason);
-        return;
+    struct sim_expectation *item = sim_expectations_add(
+        list, pointer.text, title.text, outcome, "%s", text.bytes);
+    if (key->flag == NO_FLAG) {
+        struct sim_quantity longest =
+            sim_span_beside(simulation->progress.longest_us, within_us);
+        item->limit = sim_phrase("%s", sim_span(within_us).text);
+        item->measured =
+            sim_phrase("%s", has_stalled ? "a stall" : longest.text);
+    } else {
+        sim_expectation_set_note(item, text.bytes);
     }
-    struct sim_text text = {0};
-    key->add_measured(&text, simulation);
-    sim_expectations_add(list, pointer.text, title.text, SIM_EXPECTATION_MET,
-                         "%s", text.bytes);
     free(text.bytes);
 }
 
@@ -324,17 +336,22 @@ static void add_violation(const struct sim_simulation *simulation,
     struct sim_phrase title =
         sim_phrase("violation %s", sim_property_name(property));
     const char *miss = miss_of(result, pointer);
+    struct sim_expectation *item;
     if (result->violated && result->violation.property == property) {
-        sim_expectations_add(list, pointer, title.text, SIM_EXPECTATION_MET,
-                             "at %s: %s",
-                             sim_seconds_cut(result->violation.time_us, 3).text,
-                             sim_result_headline(result));
+        item = sim_expectations_add(
+            list, pointer, title.text, SIM_EXPECTATION_MET, "at %s: %s",
+            sim_instant(result->violation.time_us, SIM_USUAL_DECIMALS).text,
+            sim_result_headline(result));
+        item->measured = sim_phrase("violated");
+        sim_expectation_set_note(item, item->text);
     } else {
-        sim_expectations_add(list, pointer, title.text,
-                             miss != NULL ? SIM_EXPECTATION_MISSED
-                                          : SIM_EXPECTATION_NOT_CHECKED,
-                             "%s", miss != NULL ? miss : "the run ended early");
+        item = sim_expectations_add(
+            list, pointer, title.text,
+            miss != NULL ? SIM_EXPECTATION_MISSED : SIM_EXPECTATION_NOT_CHECKED,
+            "%s", miss != NULL ? miss : "the run ended early");
+        item->measured = sim_phrase("not violated");
     }
+    item->limit = sim_phrase("%s", sim_property_name(property));
 }
 
 void sim_simulation_list_expectations(const struct sim_simulation *simulation,
@@ -344,6 +361,8 @@ void sim_simulation_list_expectations(const struct sim_simulation *simulation,
         add_violation(simulation, list);
     }
     sim_expect_list(simulation->expect, list);
+    sim_request_checks_list(simulation->requests, simulation->is_complete,
+                            list);
     for (size_t i = 0; i < N_KEYS; i++) {
         if (is_expected(simulation, &keys[i])) {
             add_key(simulation, &keys[i], list);

@@ -130,7 +130,7 @@ static void report(const struct sim_cluster *cluster,
     uint64_t newer = is_plain ? newer_value(history, &proof, last) : 0;
     struct sim_phrase headline = {""};
     struct sim_lost_write lost = {.write = NULL};
-    const char *label = newer != 0 ? "stale" : "fits no order";
+    const char *label = newer != 0 ? SIM_EVIDENCE_STALE : "fits no order";
     char room[SIM_VIOLATION_TEXT_SIZE];
     if (newer != 0) {
         lost = sim_lost_write_find(cluster, history, last, newer);

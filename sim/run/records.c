@@ -7,6 +7,7 @@
 #include "sim/explain/columns.h"
 #include "sim/explain/doubts.h"
 #include "sim/explain/evidence_json.h"
+#include "sim/explain/stall_summary.h"
 #include "sim/record/queries.h"
 #include "sim/rules/rules.h"
 #include "sim/run/internal.h"
@@ -48,34 +49,23 @@ void sim_simulation_put_timers(const struct sim_simulation *simulation,
     sim_why_put_timers(simulation->cluster->recorder, json, name);
 }
 
-/* Returns the miss to explain. A step that never happened comes first, because
- * the rest may follow from it. */
-static uint32_t first_missed(const struct sim_result *result)
-{
-    for (uint32_t i = 0; i < result->n_unmet; i++) {
-        if (result->unmet_kinds[i] == SIM_UNMET_STEP) {
-            return i;
-        }
-    }
-    return 0;
-}
-
 void sim_simulation_put_evidence(const struct sim_simulation *simulation,
                                  const struct sim_why_story *story,
                                  struct sim_json_writer *json, const char *name)
 {
     const struct sim_result *result = &simulation->result;
-    struct sim_stall_report report;
-    bool stalls = sim_simulation_report_stall(simulation, false, &report);
+    struct sim_tables tables = sim_simulation_tables(
+        simulation,
+        (struct sim_tables_form){SIM_TABLES_USUAL, SIM_EXACT_DECIMALS});
     struct why_case failure = {.rec = simulation->cluster->recorder,
                                .clients = simulation->clients,
                                .story = story,
-                               .report = stalls ? &report : NULL};
+                               .tables = &tables};
     bool is_stopped =
         result->violated || result->verdict == SIM_VERDICT_CONTRACT;
     const struct sim_symptom symptom =
         sim_simulation_symptom(simulation, is_stopped ? SIM_OBSTACLE_TO_PROGRESS
-                                                      : first_missed(result));
+                                                      : sim_first_miss(result));
     if (result->violated) {
         failure.evidence = *sim_checker_evidence(simulation->cluster->checker);
     }
@@ -83,9 +73,7 @@ void sim_simulation_put_evidence(const struct sim_simulation *simulation,
         failure.symptom = &symptom;
     }
     why__put_case(&failure, json, name);
-    if (stalls) {
-        sim_stall_report_clear(&report);
-    }
+    sim_tables_clear(&tables);
 }
 
 void sim_simulation_blame(const struct sim_simulation *simulation,
@@ -105,7 +93,8 @@ void sim_simulation_blame(const struct sim_simulation *simulation,
     const struct sim_symptom symptom =
         sim_simulation_symptom(simulation, SIM_OBSTACLE_TO_PROGRESS);
     if (symptom.stalls) {
-        blame->summary = sim_stall_summarize(&simulation->observer, &symptom);
+        blame->summary =
+            sim_stall_summarize(simulation->cluster->recorder, &symptom);
     }
 }
 

@@ -24,21 +24,24 @@ static void remark_no_reply(const struct sim_simulation *simulation,
     }
 }
 
-/* Remarks on scripted clients that asked only unreachable servers. */
+/* Remarks on scripted clients that asked only unreachable servers. A client
+ * that asks only once is often meant to get no answer. */
 static void remark_script(const struct sim_simulation *simulation,
                           struct sim_remarks *remarks)
 {
     const struct sim_scenario *scenario = simulation->scenario;
     for (uint32_t i = 0; i < scenario->n_faults; i++) {
-        if (!sim_clients_was_heard(simulation->clients, i + 1,
+        if (!scenario->faults[i].action.once &&
+            !sim_clients_was_heard(simulation->clients, i + 1,
                                    scenario->duration_us)) {
             struct sim_phrase pointer = sim_phrase("/faults/%u", (unsigned)i);
-            sim_remarks_add(remarks,
-                            scenario->faults[i].optional ? SIM_REMARK_OPTIONAL
-                                                         : SIM_REMARK_NOT_HEARD,
-                            pointer.text,
-                            "no server answered the client of this step within "
-                            "the \"duration\"");
+            sim_remarks_add(
+                remarks,
+                scenario->faults[i].optional ? SIM_REMARK_OPTIONAL
+                                             : SIM_REMARK_NOT_HEARD,
+                pointer.text,
+                "no server answered the client of this fault within "
+                "the \"duration\"");
         }
     }
 }

@@ -1,5 +1,6 @@
 #include "sim/run/symptoms.h"
 
+#include "sim/check/checks.h"
 #include "sim/explain/explanation.h"
 #include "sim/explain/symptoms.h"
 #include "sim/record/recorder.h"
@@ -67,8 +68,10 @@ static struct sim_symptom question_of(const struct sim_simulation *simulation,
     bool at_end = symptom.kind == SIM_SYMPTOM_OTHER_LEADER ||
                   symptom.kind == SIM_SYMPTOM_MEMBERS ||
                   symptom.kind == SIM_SYMPTOM_LOG;
+    /* A request may end after the "duration". */
     uint64_t end_us =
-        simulation->cluster->now_us < simulation->scenario->duration_us
+        simulation->cluster->now_us < simulation->scenario->duration_us ||
+                symptom.kind == SIM_SYMPTOM_REQUEST
             ? simulation->cluster->now_us + at_end
             : simulation->scenario->duration_us;
     time->until_us = time->until_us < end_us ? time->until_us : end_us;
@@ -103,23 +106,42 @@ void sim_simulation_keep_contents(struct sim_simulation *simulation)
 {
     struct sim_recorder *rec = simulation->cluster->recorder;
     if (rec != NULL) {
-        /* Nodes may have sent messages as they started. */
-        while (rec->n_contents < rec->n_messages) {
-            sim_recorder_contents(rec, "");
-        }
         rec->keeps_contents = true;
     }
 }
 
-bool sim_simulation_report_stall(const struct sim_simulation *simulation,
-                                 bool all, struct sim_stall_report *report)
+uint32_t sim_first_miss(const struct sim_result *result)
 {
-    const struct sim_symptom *symptom = question_of_progress(simulation);
-    if (symptom == NULL || simulation->cluster->recorder == NULL) {
-        return false;
+    for (uint32_t i = 0; i < result->n_unmet; i++) {
+        if (result->unmet_kinds[i] == SIM_UNMET_STEP) {
+            return i;
+        }
     }
-    *report = sim_stall_report_of(&simulation->observer, symptom, all);
-    return true;
+    return 0;
+}
+
+static bool has_tables(const struct sim_symptom *symptom)
+{
+    return symptom->stalls || symptom->kind != SIM_SYMPTOM_NONE;
+}
+
+struct sim_tables sim_simulation_tables(const struct sim_simulation *simulation,
+                                        struct sim_tables_form form)
+{
+    const struct sim_result *result = &simulation->result;
+    const struct sim_cluster *cluster = simulation->cluster;
+    const struct sim_symptom symptom = sim_simulation_symptom(
+        simulation,
+        result->violated ? SIM_OBSTACLE_TO_PROGRESS : sim_first_miss(result));
+    if (cluster->recorder != NULL && has_tables(&symptom)) {
+        return sim_tables_of_symptom(cluster->recorder, &symptom, form);
+    }
+    if (cluster->recorder != NULL && result->violated) {
+        return sim_tables_of_violation(
+            cluster->recorder, simulation->clients, &result->violation,
+            sim_checker_evidence(cluster->checker), form);
+    }
+    return (struct sim_tables){.decimals = 0};
 }
 
 uint64_t sim_simulation_rule_step(const struct sim_simulation *simulation)
@@ -127,18 +149,29 @@ uint64_t sim_simulation_rule_step(const struct sim_simulation *simulation)
     return simulation->rule_step;
 }
 
-bool sim_simulation_tell_obstacle(const struct sim_simulation *simulation,
-                                  uint32_t number, char text[SIM_OBSTACLE_SIZE])
+bool sim_simulation_write_tables(const struct sim_simulation *simulation,
+                                 uint32_t number, char *text, size_t size)
 {
+    const struct sim_recorder *rec = simulation->cluster->recorder;
     const struct sim_symptom symptom =
         sim_simulation_symptom(simulation, number);
     text[0] = '\0';
-    if (simulation->cluster->recorder != NULL &&
-        (symptom.stalls || symptom.kind != SIM_SYMPTOM_NONE)) {
-        sim_stall_tell(&simulation->observer, &symptom, text,
-                       SIM_OBSTACLE_SIZE);
+    if (rec != NULL && has_tables(&symptom)) {
+        /* Programs read this text, so its times are exact. */
+        struct sim_tables tables = sim_tables_of_symptom(
+            rec, &symptom,
+            (struct sim_tables_form){SIM_TABLES_BRIEF, SIM_EXACT_DECIMALS});
+        sim_tables_write(&tables, SIM_TABLES_EVENTS, text, size);
+        sim_tables_clear(&tables);
     }
     return text[0] != '\0';
+}
+
+bool sim_simulation_tell_obstacle(const struct sim_simulation *simulation,
+                                  uint32_t number, char text[SIM_OBSTACLE_SIZE])
+{
+    return sim_simulation_write_tables(simulation, number, text,
+                                       SIM_OBSTACLE_SIZE);
 }
 
 bool sim_simulation_tell_missed(const struct sim_simulation *simulation,

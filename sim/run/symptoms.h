@@ -3,7 +3,7 @@
 #ifndef SIM_RUN_SYMPTOMS_H
 #define SIM_RUN_SYMPTOMS_H
 
-#include "sim/explain/stall_report.h"
+#include "sim/explain/tables.h"
 #include "sim/simulation.h"
 #include "sim/stall/stall.h"
 
@@ -14,14 +14,22 @@ struct sim_symptom
 sim_simulation_symptom(const struct sim_simulation *simulation,
                        uint32_t number);
 
-/* Lets a recorded run keep what its messages say, for the report of a stall.
+/* Lets a recorded run keep what its messages say, for the tables of a failure.
  * Call it before the first event. */
 void sim_simulation_keep_contents(struct sim_simulation *simulation);
 
-/* Returns false unless a recorded run has stalled. It then fills in `report`,
- * which is to be cleared. `all` is for the whole logs. */
-bool sim_simulation_report_stall(const struct sim_simulation *simulation,
-                                 bool all, struct sim_stall_report *report);
+/* Returns the tables of a recorded run's failure, to be cleared. They are about
+ * its violation, or else its first miss. There are none for other failures. */
+struct sim_tables sim_simulation_tables(const struct sim_simulation *simulation,
+                                        struct sim_tables_form form);
+
+/* Does as sim_simulation_tell_obstacle(), for a text of `size` bytes. */
+bool sim_simulation_write_tables(const struct sim_simulation *simulation,
+                                 uint32_t number, char *text, size_t size);
+
+/* Returns the number of the miss to explain. A fault that never happened comes
+ * first, because the rest may follow from it. */
+uint32_t sim_first_miss(const struct sim_result *result);
 
 /* Returns the number of the step that failed the expectation "keeps_rules",
  * such as by a second vote in a term, or 0. */

@@ -28,6 +28,7 @@ enum sim_symptom_kind {
     SIM_SYMPTOM_FEW_TORN_RECORDS,   /* crashes left too few partial writes */
     SIM_SYMPTOM_FEW_REFUSED_STARTS, /* too few starts failed on corruption */
     SIM_SYMPTOM_NO_VIOLATION,       /* an expected violation did not happen */
+    SIM_SYMPTOM_REQUEST,            /* a scripted request had another result */
 };
 
 /* What was expected and not seen. The code that notices it fills this in. */

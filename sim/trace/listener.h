@@ -17,12 +17,15 @@ struct sim_listener {
     void (*client)(struct sim_listener *self, uint64_t time_us,
                    const struct sim_client_action *action,
                    const struct sim_action *origin);
+    /* The run's counts are final. What follows belongs to the checks after the
+     * run, and is reported only if one of them fails. */
+    void (*counted)(struct sim_listener *self);
 };
 
 struct sim_simulation;
 
-/* Attaches the listener, unless it is NULL, until the run's counts are final.
- * Call it before the first event. It is defined in simulation.c. */
+/* Attaches the listener, unless it is NULL. Call it before the first event. It
+ * is defined in simulation.c. */
 void sim_simulation_listen(struct sim_simulation *simulation,
                            struct sim_listener *listener);
 

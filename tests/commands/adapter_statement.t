@@ -395,8 +395,8 @@ A follower that does not save its entries has its line.
 ## A stall shows where its request is rejected, and that is no part of its identity (all)
 
   $ tick 's/bool yes = m->term == raft->term/bool yes = m->term < raft->term/' && build -g tick_*.c
-  $ raftsim explain test/leader-down --portable --node ./my.so | unwrap | pick -o 'although its term and log were recent enough' | uniq
-  although its term and log were recent enough
+  $ raftsim explain test/leader-down --portable --node ./my.so | table Messages | pick -m 1 -o 'vote_response.*'
+  vote_response: term 527, 0/0, 0 entries
   $ guilty test/leader-down
   rejects a request that Figure 2 of the paper accepts.
   tick_raft.c, in answer
@@ -410,7 +410,7 @@ A follower that does not save its entries has its line.
 
   $ stall() {
   >   build -g my_*.c && raftsim explain s.json --node ./my.so | unwrap |
-  >     pick -o 'is sent the same ones again|which it does not have|but does not act on it|in on_[a-z_]*' | uniq
+  >     pick -o 'Messages from|but does not act on it|in on_[a-z_]*' | uniq
   > }
   $ scenario '"faults": [{"at": "0s", "expire_timer": 1}], "workload": {"clients": 8, "rate": "500/s", "sessions": false},
   >   "expect": {"progress_within": "3s"}' >s.json
@@ -418,15 +418,16 @@ A follower that does not save its entries has its line.
 A leader never advances its next index, or it names a wrong term for the entry before it.
 
   $ example '/server->next_index = max/d' && stall
-  is sent the same ones again
+  Messages from
   $ example 's/\.log_term = raft->log.before..term/& * 2/' && stall
-  which it does not have
+  Messages from
 
 A follower that does not take the commit index is at fault itself.
 
   $ example '/raft->commit_index = max(raft->commit_index, committed)/d' && stall
   but does not act on it
   in on_append
+  Messages from
 
 ## A library in C++ that queues its messages, in a shared object of its own (all)
 
@@ -536,9 +537,21 @@ The first rerun stops itself and the process that searches, and both go on 25 se
   [1]
   $ touch -d '1 hour ago' my.so; warning
   Warning: my_raft.c is newer than my.so, so these may not be the lines that ran. Build it again.
+  $ replayed() { rm -rf f; raftsim run test/churn --portable --node ./my.so --failures f &>/dev/null; raftsim replay f --node ./my.so 2>&1 | unwrap | pick -o 'STILL FAILING|Warning: [^,]*' | sort -u; }
+  $ replayed
+  STILL FAILING
+  Warning: my_raft.c is newer than my.so
+  [1]
+  $ touch my.so; replayed
+  STILL FAILING
+  [1]
   $ example 's/raft->voted_for = candidate;/abort();/' && build -g my_*.c
   $ touch -d '1 hour ago' my.so; warning
   Warning: my_raft.c is newer than my.so, so these may not be the lines that ran. Build it again.
+  [3]
+  $ replayed
+  STILL FAILING
+  Warning: my_raft.c is newer than my.so
   [3]
 
 ## tools/test-raft passes raft/, and names the guilty line of a change to it (all)

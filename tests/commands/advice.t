@@ -88,16 +88,16 @@ It changes no run, and the schema takes it too.
   $ crash='{"at": "2s", "crash": "leader"}'
   $ story "$crash" '"new_leader_within": "1s"'; raftsim run x.json --strict >out
   [1]
-  $ pick new_leader_within: <out
-  /expect/new_leader_within: the first election met this, before /faults/0; to require one after it, write "during": [{"from": "2s", "new_leader_within": "1s"}]
-  $ window=$(pick -o '"during".*' <out)
+  $ unwrap <out | pick -o 'new_leader_within .x.json:1.: .*\]'
+  new_leader_within (x.json:1): the first election met this, before fault 1; to require one after it, write "during": [{"from": "2s", "new_leader_within": "1s"}]
+  $ window=$(unwrap <out | pick -o '"during".*\]')
   $ story "$crash" "$window"; raftsim run x.json --strict | tail -n 1
   AS EXPECTED (raftsim's built-in Raft)
   $ story "$crash"', {"at": "2s", "crash": "a follower"}' "$window"; raftsim run x.json | pick '^FAILED'
-  FAILED: an expectation was not met (raftsim's built-in Raft)
+  FAILED: 1 of 2 expectations was missed (raftsim's built-in Raft)
   [1]
   $ story '{"when": {"committed": 5}, "crash": "leader"}' '"new_leader_within": "1s"'
-  $ raftsim run x.json | pick -o 'the first election met this'
+  $ raftsim run x.json | unwrap | pick -o 'the first election met this'
   the first election met this
 
 The first election can be meant: without faults, or under one.

@@ -15,6 +15,27 @@
   $ jitter='s|rand() %|rand() / 7 %|'
   $ asserts() { echo "s/^    if (message->term > raft->term) {/assert($1);\n&/"; }
 
+## The news comes first, and a list of all causes with their places comes last (all)
+
+  $ build old "$grants"; build new "$grants; $half_wins"
+  $ check new/my.so --against old/my.so >out
+  [1]
+  $ pick -o '^(UNSAFE|STALLS|BROKEN): |^(new|old|undecided) .*|^Next: raftsim|^FAILED.*' <out; tail -n 1 out | awk 'length > 80'
+  UNSAFE:
+  new UNSAFE my_raft.c:273 Node 4 leads without a majority of votes
+  old UNSAFE churn, seed 1 Node 3 relies on what is not on its disk yet
+  Next: raftsim
+  FAILED: 1 new cause in 45 runs; 1 old cause ended 0% of the runs
+
+Only a test with several causes is told of --against.
+
+  $ build two "$half_wins; $(asserts 'raft->config.n_servers != 3')"
+  $ for build in old two; do check $build/my.so | pick -o '^To fail only on new causes|^FAILED: . causes?'; done
+  FAILED: 1 cause
+  To fail only on new causes
+  FAILED: 2 causes
+  [1]
+
 ## An identical run is old and a changed step is new, also without debug information (all)
 
   $ build old "$old_votes" -s; build new "$old_votes; /voted_for == 0/d" -s
@@ -26,7 +47,7 @@
   passed 8 {'identical'}
   $ check new/my.so --against old/my.so --runs 3000 --stop-after 1 | brief
   It counts as new: both builds take the same steps until the guilty one, and the other build gets that right
-  FAILED: 1 cause in 1 run; * topics not reached (glob)
+  FAILED: 1 new cause in 1 run; * topics not reached (glob)
   [1]
 
 ## The other build is started only for a failure, and one that cannot be loaded is an error (all)
@@ -214,7 +235,7 @@ The old build fails only with one node, and the new one also with more. A second
   $ build new "$jitter; $(asserts 'message->term < 2')"
   $ check new/my.so --against old/my.so --runs 3000 --stop-after 1 | brief | sed 's/;.*//'
   It counts as new: the other build has not failed in this way in 1001 runs
-  FAILED: 1 cause in 1 run
+  FAILED: 1 new cause in 1 run
   [3]
 
 ## A second place that breaks a rule in the same way is new, also after a change of timing (long)
@@ -312,8 +333,8 @@ What --allow waives is not counted in this build, and so is never called fixed.
   Cause: rule durable_first, way vote_response, input vote_request, function send_to, callers on_request_vote < raft_receive
   FAILED: 3 of 3 runs; 1 old cause ended 0% of the runs (--node new/my.so)
   [1]
-  $ $(sed -n 's/^ *Repeat: //p' out) | unwrap | pick -o 'node . [a-z ]* in term' | sort -u
-  node 3 grants a vote in term
+  $ $(sed -n 's/^ *Repeat: //p' out) | unwrap | pick -o 'Node . grants [a-z ]* in term' | sort -u
+  Node 3 grants a vote in term
   [1]
 
 ## An old cause that ends each run of a cluster leaves the verdict undecided (all)

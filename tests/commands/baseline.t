@@ -53,7 +53,7 @@ A baseline accepts the known causes of a test, and no others.
   PASSED: 45 runs; 1 known cause ended 26% of the runs
   {'rule': 'one_vote', 'input': 'vote_request', 'function': 'take_ask', 'callers': 'tick_receive'} False
   $ toy "$twice; s/if (n > raft/if (n >= raft/"; check --stop-after 1 --json r.json | last
-  FAILED: 1 cause in 1 run; * topics not reached (glob)
+  FAILED: 1 new cause in 1 run; * topics not reached (glob)
   [1]
   $ edit r.json "[print(f['check'], f['identity']) for f in b['findings'] if f['fails']]"
   election_safety.leader_without_majority {'rule': 'majority_elects', 'input': 'written', 'function': 'lead', 'callers': 'count_votes < campaign < tick_tick'}
@@ -68,7 +68,7 @@ A baseline accepts the known causes of a test, and no others.
   PASSED: 45 runs; 1 known cause ended 26% of the runs
   $ edit b.json "b['causes'][0]['run']['fingerprint'] = 16 * '1'"; check --stop-after 1 | unwrap | pick -o 'It counts as new.*the baseline|FAILED.* runs?'
   It counts as new: the baseline has such a failure in take_ask < tick_receive, but this one is in take_request < tick_receive. If that code was only renamed or moved, update the baseline
-  FAILED: 1 cause in 1 run
+  FAILED: 1 new cause in 1 run
   [1]
   $ cp good.json b.json; check --update-baseline >out; identities; grep -c mine b.json
   Wrote b.json with 1 cause, 0 of them new.
@@ -95,7 +95,7 @@ The first defect answers with a vote that is not stored. The second crashes a no
   PASSED: 45 runs; 1 known cause ended 4% of the runs
   {'rule': 'durable_first', 'way': 'vote_response', 'input': 'vote_request', 'function': 'answer', 'callers': 'take_ask < tick_receive'} False
   $ toy "$unsaved; $(abort_in 'raft->term')"; check --runs 1 --json r.json | last
-  FAILED: 1 cause in 1 run; 1 known cause ended 0% of the runs
+  FAILED: 1 new cause in 1 run; 1 known cause ended 0% of the runs
   [3]
   $ edit r.json "[print(f['check'], f['standing'], f.get('continue_after')) for f in b['findings']]"
   died new ['durable_before_acknowledged.vote_not_durable']
@@ -168,13 +168,6 @@ A test's update keeps the sweep's rates.
   Wrote b.json with 1 cause, 0 of them new.
   [1]
 
-## A test that fails is told of baselines
-
-  $ toy "$(abort_in 'raft->term')"
-  $ raftsim test --node ./toy.so --runs 1 --no-shrink | pick '^To fail'
-  To fail only on new causes, add --against OLD_BUILD or --baseline FILE.
-  [3]
-
 ## Shards give the same baseline as one test (all)
 
   $ toy "$(abort_in 3)"; check --update-baseline >out; cp b.json whole.json
@@ -212,21 +205,21 @@ A test's update keeps the sweep's rates.
   PASSED: 100 runs; 2 known causes ended 52% of the runs; * topics not reached (glob)
   $ judge "$(finding "$stall" $slow 40) $(finding "$vote" $leaders 40)"
   It counts as new: it fails progress.not_recovered_in_time in 40 of 100 runs, against 5 of 100 before. That is beyond chance, so some of these runs may have a new defect
-  FAILED: 1 cause in 100 runs; 1 known cause ended 40% of the runs
+  FAILED: 1 new cause in 100 runs; 1 known cause ended 40% of the runs
   [1]
   $ judge "$(finding "$stall" $slow 12)"
   not seen: election_safety.second_leader_in_term
   PASSED: 100 runs; 1 known cause ended 12% of the runs; * topics not reached (glob)
   $ judge "$(finding "$stall" $slow 60)"
-  not seen: election_safety.second_leader_in_term
   It counts as new: it fails progress.not_recovered_in_time in 60 of 100 runs, against 5 of 100 before. That is beyond chance, so some of these runs may have a new defect
-  FAILED: 1 cause in 100 runs; * topics not reached (glob)
+  not seen: election_safety.second_leader_in_term
+  FAILED: 1 new cause in 100 runs; * topics not reached (glob)
   [1]
   $ judge "$(finding "$vote" $leaders 45)"
   PASSED: 100 runs; 1 known cause ended 45% of the runs; * topics not reached (glob)
   $ judge "$(finding "$stall" $slow '5, swarms=1') $(finding "$vote" $leaders 40)"
   It counts as new: its entry is ambiguous, and the baseline has no run of this topic or scenario. Update the baseline with such runs
-  FAILED: 1 cause in 100 runs; 1 known cause ended 40% of the runs
+  FAILED: 1 new cause in 100 runs; 1 known cause ended 40% of the runs
   [1]
 
 ## A cause that is gone does not excuse every rise (all)
@@ -236,11 +229,11 @@ A breach without harm has ended no run. A cause that ends every run may be the r
   $ judge "$(finding "$stall" $slow 5) $(finding "$vote" $leaders 90)" --update-baseline >out
   Wrote b.json with 2 causes, 2 of them new.
   $ judge "$(finding "$stall" $slow 100)" | last
-  FAILED: 1 cause in 100 runs; * topics not reached (glob)
+  FAILED: 1 new cause in 100 runs; * topics not reached (glob)
   [1]
   $ edit b.json "b['causes'][1]['checks'] = dict(one_vote=dict(churn=90))"
   $ judge "$(finding "$stall" $slow 80)" | last
-  FAILED: 1 cause in 100 runs; * topics not reached (glob)
+  FAILED: 1 new cause in 100 runs; * topics not reached (glob)
   [1]
 
 ## A known breach is no cover for another check, rule or function (all)
@@ -250,22 +243,22 @@ A breach without harm has ended no run. A cause that ends every run may be the r
   PASSED: 100 runs; 1 known cause ended 9% of the runs; * topics not reached (glob)
   $ judge "$(finding "$vote" leader_append_only.log_overwritten 1)"
   It counts as new: the baseline has its cause, but that did not fail leader_append_only.log_overwritten before
-  FAILED: 1 cause in 100 runs; * topics not reached (glob)
+  FAILED: 1 new cause in 100 runs; * topics not reached (glob)
   [1]
   $ judge "$(finding "$vote" $leaders 9) $(finding "$vote" $leaders 1 "broken_rules=['durable_first']")"
   It counts as new: its runs also break a rule that was kept before, durable_first
-  FAILED: 1 cause in 100 runs; 1 known cause ended 9% of the runs
+  FAILED: 1 new cause in 100 runs; 1 known cause ended 9% of the runs
   [1]
   $ judge "$(finding "$vote" $leaders 9 "broken_rules=['durable_first']") $(finding "rule='durable_first'" $slow 1)"
-  FAILED: 1 cause in 100 runs; * topics not reached (glob)
+  FAILED: 1 new cause in 100 runs; * topics not reached (glob)
   [1]
   $ judge "$(finding "$vote" $leaders 9) $(finding "rule='one_vote', function='g'" $leaders 1)"
   It counts as new: the baseline has such a failure in f, but this one is in g. If that code was only renamed or moved, update the baseline.
-  FAILED: 1 cause in 100 runs; 1 known cause ended 9% of the runs
+  FAILED: 1 new cause in 100 runs; 1 known cause ended 9% of the runs
   [1]
   $ edit b.json "b['causes'][0]['checks'] = dict(one_vote={})"; judge "$(finding "$vote" $leaders 1)"
   It counts as new: the baseline has its cause, but that did not fail election_safety.second_leader_in_term before
-  FAILED: 1 cause in 100 runs; * topics not reached (glob)
+  FAILED: 1 new cause in 100 runs; * topics not reached (glob)
   [1]
 
 ## A run that only resembles a known cause is not accepted (all)
@@ -277,43 +270,43 @@ A breach without harm has ended no run. A cause that ends every run may be the r
   Wrote b.json with 3 causes, 3 of them new.
   $ beside() { judge "$old $(finding "$@")" | cut -d';' -f1; }
   $ beside "$unanswered" $slow 1
-  FAILED: 1 cause in 100 runs
+  FAILED: 1 new cause in 100 runs
   [1]
   $ beside "check='$leaders'" $leaders 1
-  FAILED: 1 cause in 100 runs
+  FAILED: 1 new cause in 100 runs
   [1]
   $ beside "rule='higher_term_wins'" $leaders 1
-  FAILED: 1 cause in 100 runs
+  FAILED: 1 new cause in 100 runs
   [1]
   $ judge "$old $(finding "rule='higher_term_wins'" $leaders 1) $(breach higher_term_wins)" | cut -d';' -f1 | last
-  FAILED: 1 cause in 100 runs
+  FAILED: 1 new cause in 100 runs
   [1]
   $ beside "$(crash b 'panic(err)')" died 1
-  FAILED: 1 cause in 100 runs
+  FAILED: 1 new cause in 100 runs
   [3]
 
 Another kind of stall, check, rule, function or statement fails at once.
 
   $ beside "stall='no_commit'" $slow 1
-  FAILED: 1 cause in 100 runs
+  FAILED: 1 new cause in 100 runs
   [1]
   $ beside "check='log_matching.different_entry'" log_matching.different_entry 1
-  FAILED: 1 cause in 100 runs
+  FAILED: 1 new cause in 100 runs
   [1]
   $ beside "rule='majority_elects'" $leaders 1
-  FAILED: 1 cause in 100 runs
+  FAILED: 1 new cause in 100 runs
   [1]
   $ beside "rule='higher_term_wins', function='g'" $leaders 1
-  FAILED: 1 cause in 100 runs
+  FAILED: 1 new cause in 100 runs
   [1]
   $ beside "$(crash a 'panic(other)')" died 1
-  FAILED: 1 cause in 100 runs
+  FAILED: 1 new cause in 100 runs
   [3]
 
 So does the harm of an attack.
 
   $ judge "$old $(finding "check='$leaders'" $leaders 1 | sed "s/dict(churn=1)/{'follow-up': 1}/")" | cut -d';' -f1
-  FAILED: 1 cause in 100 runs
+  FAILED: 1 new cause in 100 runs
   [1]
 
 ## Entries of format 1 accept their causes, and an update migrates them with their notes (all)
@@ -330,14 +323,14 @@ So does the harm of an attack.
   UNDECIDED: 100 runs; 3 known causes ended 9% of the runs; * (glob)
   [1]
   $ judge "$now $(finding "$stall, exchange='x'" $slow 2)"
-  FAILED: 1 cause in 100 runs; 3 known causes ended 9% of the runs
+  FAILED: 1 new cause in 100 runs; 3 known causes ended 9% of the runs
   [1]
   $ judge "$now $(finding "$early" $leaders 1)"
-  It counts as new: the baseline has its cause, but that did not fail election_safety.second_leader_in_term before
-  FAILED: 1 cause in 100 runs; 3 known causes ended 9% of the runs
+  It counts as new: the baseline has its cause, but that did not fail election_safety.second_leader_in_term before. Repeat: raftsim run test/churn --seed 1 --node x --portable The baseline has entries of format 1, which can hide a new defect
+  FAILED: 1 new cause in 100 runs; 3 known causes ended 9% of the runs
   [1]
   $ judge "$now $(finding "check='$leaders'" $leaders 1)"
-  FAILED: 1 cause in 100 runs; 3 known causes ended 9% of the runs
+  FAILED: 1 new cause in 100 runs; 3 known causes ended 9% of the runs
   [1]
   $ judge "$now" --update-baseline
   Wrote b.json with 6 causes, 0 of them new.
@@ -352,7 +345,7 @@ So does the harm of an attack.
   {'crash': 'hang'}  on died
   $ judge "$now $(finding "$vote, input='timer', callers='h'" $leaders 1)"
   It counts as new: the baseline has such a failure in f < g, but this one is in f < h. If that code was only renamed or moved, update the baseline.
-  FAILED: 1 cause in 100 runs; 3 known causes ended 9% of the runs
+  FAILED: 1 new cause in 100 runs; 3 known causes ended 9% of the runs
   [1]
 
 An entry stays as long as it has runs of a topic that the update has not made.

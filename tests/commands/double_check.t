@@ -37,13 +37,13 @@ All else is as it was.
 
   $ run() { raftsim-unrepeatable run good.json "$@"; }
   $ run --double-check 1 |
-  > pick -o '^The first step that differs is step |^In the .* run:$|lines do not show|^FAILED.*|^To reproduce.*'
+  > pick -o '^The first step that differs is step |^In the .* run:$|lines do not show|^FAILED.*|^Repeat.*'
   The first step that differs is step
   In the first run:
   In the second run:
   lines do not show
+  Repeat: raftsim-unrepeatable run good.json --seed 1 --double-check 1
   FAILED: the run is not reproducible (raftsim's built-in Raft)
-  To reproduce it: raftsim-unrepeatable run good.json --seed 1 --double-check 1
   [3]
   $ run --seeds 1..3 --double-check 2 | pick -o '.*not reproducible.* differed in '
   good.json, seed 2: not reproducible: run twice, it differed in

@@ -298,6 +298,31 @@ What differs from the disk in the end counts.
   $ verdict | pick -o '^[A-Z]+:'
   PASSED:
 
+## Advice about a topic's setting needs a run that passes without it (all)
+
+A commit index that goes back needs large values here, but has nothing to do with their size.
+
+  $ change my_raft.c 's/raft->commit_index = max(raft->commit_index, committed)/raft->commit_index = committed/'
+  $ raftsim test --runs required --no-shrink --node ./my.so --junit junit.xml 2>&1 | cat - junit.xml | unwrap | pick -o 'max_command_bytes|FAILED' | sort -u
+  FAILED
+  [1]
+
+## A replay that drowns in messages is stopped (all)
+
+The botched fix asks for all votes again after each vote. The clock jumps when the flood is under way.
+
+  $ raftsim init --with-bug >/dev/null; build my_*.c; raftsim run test/churn --portable --node ./my.so --failures f &>/dev/null
+  [1]
+  $ change my_raft.c 's/^        count_vote(raft, voter);/static int n; if (++n == 5000) creat("jump", 0600); \
+  >   for (uint32_t id = 1; id <= raft->config.n_servers; id++) \
+  >   if (id != raft->config.me) send_to(raft, id, (struct raft_message){.type = REQUEST_VOTE});/; 1i#include <fcntl.h>'
+  $ with_jumping_clock raftsim replay f --node ./my.so >out 2>log
+  [1]
+  $ pick -o -m 1 '^raftsim: still running' <log; unwrap <out | pick -o 'FAILS DIFFERENTLY|the run was stopped' | sort -u
+  raftsim: still running
+  FAILS DIFFERENTLY
+  the run was stopped
+
 ## The example reaches the situation of every required run (all)
 
   $ raftsim init >/dev/null; build my_*.c

@@ -17,8 +17,8 @@
   -- isolate: 1 (4 links) (/faults/1), until 3.000000 s: by itself, it causes a split
   already leads term 2
   $ pick -A 1 --no-group-separator '^(What was violated|The property says|The rule$)' <out
-  What was violated, in step 3114
-  Linearizability (dissertation, 6.3 and 6.4) was violated (checked at
+  What was violated
+  Linearizability (dissertation, 6.3 and 6.4) was violated.
   The rule
   A lease lasts no longer than other servers certainly refuse to elect another
   $ unwrap <out | pick -o 'Node . breaks it in step [0-9]+'
@@ -46,11 +46,11 @@
   $ raftsim help example | sed '/and self.voted_for in (None, candidate)/d' >my_raft.py
   $ scenario '"nodes": 2, "workload": {"clients": 0}, "faults": [{"at": "10ms", "expire_timer": [1, 2]}]' >rivals.json
   $ raftsim explain rivals.json --node mine.py | unwrap |
-  >   pick -o 'Guilty step: Node .|. votes for . in term 1, though|node . voted twice[^.]*'
+  >   pick -o 'Guilty step: Node .|. votes for . in term 1, though|Node . voted twice[^.]*'
   Guilty step: Node 2
   2 votes for 1 in term 1, though
   1 votes for 2 in term 1, though
-  node 2 voted twice in term 1: first for node 2, then for node 1
+  Node 2 voted twice in term 1: first for node 2, then for node 1
 
 ## A broken rule is explained by what came before it, and is stated once (all)
 
@@ -81,8 +81,10 @@
   >   {"at": "70ms", "expire_timer": 2}, {"at": "150ms", "crash": 2, "for": "10ms"},
   >   {"at": "170ms", "expire_timer": 2}]' >behind.json
   $ raftsim explain behind.json --node stalls.py --json | members clue exchange | sed -E 's/[0-9]+/N/g' |
-  >   pick -o 'The last N requests to node N all follow entry N of term N|"exchange".*'
-  The last N requests to node N all follow entry N of term N
+  >   pick -o 'append_response: no|"exchange".*'
+  append_response: no
+  append_response: no
+  append_response: no
   "exchange":"append_request rejected"
 
 ## A vote that arrives twice is shown twice (all)
@@ -164,25 +166,27 @@ What would end a statement, or begin markup, is written as a number.
   Nothing to explain: the run is as expected. (raftsim's built-in Raft)
   [1]
   $ explain "$unmet" |
-  > pick -o '^What was expected|^/expect.* saw |had a fault|^To see the whole run: '
-  What was expected
-  /expect/commits_at_least: expected at least 1000000 commits, saw
-  had a fault
+  > pick -o '^commits_at_least .* MISSED|^The nodes at|^To see the whole run: '
+  commits_at_least 1,000,000 63 MISSED
+  The nodes at
   To see the whole run:
   [1]
-  $ explain '"expect": {"progress_within": "1us"}' | pick -o 'No timer expired on nodes 1, 2 and 3'
-  No timer expired on nodes 1, 2 and 3
+  $ explain '"expect": {"progress_within": "1us"}' | table Timers
+  node timers campaigns starts
+  1 0 0 1
+  2 0 0 1
+  3 0 0 1
 
 ## It shows the remarks of the run
 
   $ idle='"faults": [{"at": "9ms", "resume": 1}]'
   $ explain "$unmet, $idle" | pick -A 1 ^Remarks
   Remarks:
-  /faults/0: the step "resume" had no effect: no node that it selected was paused
+  /faults/0: the fault "resume" had no effect: no node that it selected was paused
   [1]
   $ explain "$idle" | pick -A 1 ^Remarks
   Remarks:
-  /faults/0: the step "resume" had no effect: no node that it selected was paused
+  /faults/0: the fault "resume" had no effect: no node that it selected was paused
   [1]
   $ explain "$idle" --json | pick -o '"remarks":\[\{"id":"[a-z_]*","pointer":"[^"]*",'
   "remarks":[{"id":"no_effect","pointer":"/faults/0",
@@ -227,6 +231,6 @@ What would end a statement, or begin markup, is written as a number.
 
   $ scenario '"nodes": 49, "faults": [{"at": "0.5s", "cut": {"from": "all", "to": "all"}}],
   >   "expect": {"during": [{"from": "0.5s", "commits_at_least": 50}]}' >cut.json
-  $ raftsim explain cut.json | pick -o 'cut: .*/faults/0\)'
-  cut: (2352 links) (/faults/0)
+  $ raftsim explain cut.json | pick -m 1 'cut off'
+  0.500 s messages among nodes 1 to 49 are cut off
   [1]

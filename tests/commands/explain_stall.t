@@ -1,13 +1,13 @@
-The report of a stall has observations, and fits in 50 lines.
+The report of a stall has tables of observations. tests/second_opinion/test_screens.py checks their numbers.
+These cases check that the tables show what tells one defect from another.
 
   $ example() {
   >   rm -f my_*; raftsim init >/dev/null; sed -i.old "$1" my_raft.c && ! cmp -s my_raft.c my_raft.c.old &&
   >     cc -g -w -shared -fPIC -I"$(raftsim --includedir)" my_*.c -o my.so
   > }
   $ counted() { unwrap | pick -o "$@" | sed -E 's/[0-9]{2,}|[0-9]+\.[0-9]+/N/g'; }
-  $ fits() { [ "$(wc -l <"$1")" -le 50 ]; }
 
-## Nodes that never campaign are named, and a rule that all obey is not
+## Nodes that never campaign are shown, and a rule that all obey is not
 
 Each request for a vote restarts the timer of its receiver. Node 3 is behind, and has a fast clock.
 
@@ -15,63 +15,87 @@ Each request for a vote restarts the timer of its receiver. Node 3 is behind, an
   $ scenario '"clocks": [{"nodes": 3, "rate": "100%"}], "workload": {"sessions": false}, "expect": {"progress_within": "2s"},
   >   "raft": {"election_timeout": ["150ms", "200ms"]}, "faults": [{"at": "0s", "expire_timer": 1},
   >   {"at": "100ms", "isolate": 3, "for": "800ms"}]' >s.json
-  $ raftsim explain s.json --node ./my.so >out; fits out
-  $ counted -e 'Nodes 1 and 2 never campaigned\.' -e 'Node 3 campaigned [0-9]+ times, and never won\.' \
-  >   -e 'Nodes 1 and 2 refused [^.]*\.' -e '[13] -> [13], [0-9]+ times: [a-z_]+' -e 'no node, link or disk had a fault' <out
-  no node, link or disk had a fault
-  Nodes 1 and 2 never campaigned.
-  Node 3 campaigned N times, and never won.
-  Nodes 1 and 2 refused N requests of node 3 that named a less up-to-date log than the voter's.
-  3 -> 1, N times: vote_request
-  1 -> 3, N times: vote_response
-  $ pick '^[123] (follower|candidate)' <out | cut -d ' ' -f 1,2
-  1 follower
-  2 follower
-  3 candidate
+  $ raftsim explain s.json --node ./my.so >out; table 'How it began' <out; table 'The nodes' <out; table Timers <out; table Messages <out
+  time step event
+  0.000 s the timer of node 1 expires
+  0.007 s 14 node 1 becomes leader of term 1
+  0.100 s node 3 is isolated
+  0.900 s the isolation of node 3 ends
+  0.901 s 413 node 1 commits up to entry 72
+  0.906 s 419 node 1 steps down as leader of term 1
+  node role term vote commit last entry members
+  1 follower 26 72 74 of term 1 1, 2, 3
+  2 follower 26 71 74 of term 1 1, 2, 3
+  3 candidate 26 3 6 7 of term 1 1, 2, 3
+  node timers campaigns writes refused
+  1 0 0 21 20
+  2 0 0 22 22
+  3 18 18 17 17
+  link sent last at the last one
+  1 -> 2 2 0.902 s append_request: term 1, prev entry 71 of term 1, 3
+  entries, commit 71
+  2 -> 1 2 0.907 s append_response: term 1, match 74
+  1 -> 3 18 2.850 s vote_response: term 26, refused
+  1 -> 3 2 0.902 s append_request: term 1, prev entry 7 of term 1, 64
+  entries, commit 71
+  3 -> 1 18 2.846 s vote_request: term 26, last entry 7 of term 1
+  3 -> 1 2 0.904 s append_response: term 8, refused
+  2 -> 3 18 2.851 s vote_response: term 26, refused
+  3 -> 2 18 2.846 s vote_request: term 26, last entry 7 of term 1
   $ unwrap <out | grep -c 'refuses its vote'
   0
   [1]
 
-The screen of `run` and the released fields of JSON have the faults and the counts.
+The screen of `run` and the released fields of JSON have the tables too.
 
-  $ raftsim run s.json --node ./my.so | counted 'had a fault|Nodes 1 and 2 never campaigned'
-  had a fault
-  Nodes 1 and 2 never campaigned
+  $ titles='How it began|The nodes at|Timers and requests|Messages from'
+  $ raftsim run s.json --node ./my.so | pick -o "$titles"
+  The nodes at
+  Timers and requests
+  Messages from
   [1]
-  $ raftsim explain s.json --node ./my.so --json | members in_the_way clue | pick -o '^"[a-z_]+"|never campaigned'
+  $ raftsim explain s.json --node ./my.so --json | members in_the_way clue | pick -o "^\"[a-z_]+\"|$titles"
   "in_the_way"
-  never campaigned
+  How it began
+  The nodes at
+  Timers and requests
+  Messages from
   "clue"
-  never campaigned
+  The nodes at
+  Timers and requests
+  Messages from
 
 ## A follower that ignores the commit index is shown with what it was sent
 
   $ example '/raft->commit_index = max(raft->commit_index, committed)/d'
   $ scenario '"faults": [{"at": "0s", "expire_timer": 1}], "workload": {"sessions": false}, "expect": {"progress_within": "1s"}' >s.json
-  $ raftsim explain s.json --node ./my.so | counted 'Node . got a matching request with the commit index [^.]*\.'
-  Node 2 got a matching request with the commit index N, but its own is 0.
+  $ raftsim explain s.json --node ./my.so >out; table 'The nodes' <out; table Messages <out | counted -m 1 '1 -> 2 [^>]*commit [0-9]+' | head -n 1
+  node role term vote commit last entry members
+  1 leader 1 1 82 82 of term 1 1, 2, 3
+  2 follower 1 1 0 82 of term 1 1, 2, 3
+  3 follower 1 1 0 82 of term 1 1, 2, 3
+  1 -> 2 N N s append_request: term 1, prev entry N of term 1, 1 entry, commit N
 
-## A large cluster fits too, and --all has the rest
+## A large cluster has short tables, and --all has the rest
 
   $ example '/raft->commit_index = max(raft->commit_index, committed)/d'
   $ scenario '"nodes": 45, "duration": "200ms", "faults": [{"at": "0s", "expire_timer": 1}], "workload": {"clients": 0},
   >   "expect": {"progress_within": "400ms"}' | sed 's/"duration": "1s", //' >s.json
-  $ raftsim explain s.json --node ./my.so >out; fits out
-  $ pick -o '^The nodes up to 45 have the same row|^Nodes 2 to 45' <out
-  The nodes up to 45 have the same row
-  Nodes 2 to 45
+  $ raftsim explain s.json --node ./my.so >out; table 'The nodes' <out; table Messages <out | tail -n 1
+  node role term vote commit last entry members
+  1 leader 1 1 2 2 of term 1 1 to 45
+  2..45 follower 1 1 0 2 of term 1 1 to 45
+  ... and 232 more rows, which 'explain --all' shows
+  $ raftsim explain s.json --node ./my.so --all | table Messages | pick -o '^[0-9]+ -> [0-9]+' | sort -u | wc -l
+  1980
 
-If no two rows are the same, the longest part is cut.
+The leader's links come first, and a field of JSON says that it was cut.
 
+  $ raftsim explain s.json --node ./my.so --set faults.0.expire_timer=40 | table Messages | pick -m 2 -o '^[0-9]+ -> [0-9]+' | uniq
+  1 -> 40
   $ terms=$(for node in $(seq 45); do printf '{"node": %d, "term": %d},' $node $node; done)
-  $ raftsim explain s.json --set "initial=[${terms%,}]" --set network.drop=100% >out; fits out
-  $ pick -o '^--all shows|^What the nodes did|^To see' <out
-  What the nodes did
-  --all shows
-  To see
-  $ raftsim explain s.json --node ./my.so --all | pick -o '^45 follower|did not fit|^time, s'
-  45 follower
-  time, s
+  $ raftsim explain s.json --set "initial=[${terms%,}]" --set network.drop=100% --json | members in_the_way | pick -o '\.\.\. and more rows'
+  ... and more rows
 
 ## Nodes that differ about the members do not lack a majority (all)
 
@@ -82,12 +106,9 @@ A leader that has removed itself does not campaign, although the others need its
   $ scenario '"nodes": 2, "workload": {"rate": "10/s"}, "expect": {"progress_within": "2s"}, "faults": [
   >   {"at": "0s", "expire_timer": 1}, {"at": "300ms", "cut": {"from": 1, "to": 2}, "for": "600ms"},
   >   {"at": "310ms", "remove": 1, "optional": true}, {"at": "400ms", "crash": 1, "for": "500ms"}]' >s.json
-  $ raftsim explain s.json --node changing.py >out; fits out
-  $ counted -e 'For node ., the members are [^.]*\.' -e 'Node 1 never campaigned' -e 'No other node voted for node 2' <out
-  For node 1, the members are 2; entry 4 is uncommitted.
-  For node 2, the members are 1, 2.
-  Node 1 never campaigned
-  No other node voted for node 2
+  $ raftsim explain s.json --node changing.py >out; table 'The nodes' <out | pick -o '(1, )?2( .uncommitted.)?$'
+  2 (uncommitted)
+  1, 2
   $ raftsim run s.json --node changing.py --details | cat - out | grep -c 'no majority'
   0
   [1]
@@ -98,10 +119,10 @@ A leader that has removed itself does not campaign, although the others need its
   $ sed 's/self.next\[peer\] = min.*/reply.clear()/' ../tests/python/threaded_raft.py >threaded_raft.py
   $ scenario '"workload": {"rate": "20/s"}, "expect": {"progress_within": "3s"}, "faults": [{"at": "0s", "expire_timer": 1},
   >   {"at": "0s", "crash": 3, "for": "900ms"}, {"at": "500ms", "restart": "leader"}]' >s.json
-  $ raftsim explain s.json --node threaded.py >out; fits out
-  $ counted -e '-> 3, [0-9]+ times: tcp, \{"call": "append"' -e '3 -> ., [0-9]+ times: tcp, \{"term": ., "ok": false' <out | tr 12 LL
-  -> 3, N times: tcp, {"call": "append"
-  3 -> L, N times: tcp, {"term": L, "ok": false
+  $ raftsim explain s.json --node threaded.py >out
+  $ counted -e '-> 3 [0-9,]+ [0-9.]+ s tcp, \{"call": "append"' -e '3 -> . [0-9,]+ [0-9.]+ s tcp, \{"term": ., "ok": false' <out | tr 12 LL
+  -> 3 N N s tcp, {"call": "append"
+  3 -> L N N s tcp, {"term": L, "ok": false
   $ grep -c 'a thread' out
   0
   [1]
@@ -112,37 +133,49 @@ A leader that has removed itself does not campaign, although the others need its
 
   $ scenario '"workload": {"rate": "20/s"}, "network": {"messages": [{"kind": "append_response", "lost": true}]},
   >   "expect": {"progress_within": "1s"}' >s.json
-  $ raftsim explain s.json --node "python3 -S ../tests/nodes/complete.py" >out
-  $ pick -o 'The network lost every append_response|Guilty step|The rule' <out
-  The network lost every append_response
+  $ raftsim explain s.json --node "python3 -S ../tests/nodes/complete.py" | pick -o 'link sent lost|Guilty step|The rule'
+  link sent lost
 
-A node that hides its log or its role is not said to lack entries or campaigns.
+A node that hides its log or its role gets no such column.
 
   $ for variant in no-log "no-role opaque"; do
-  >   raftsim explain s.json --set network.messages=[] --set network.drop=70% --node "python3 -S ../tests/nodes/complete.py $variant" | unwrap
-  > done | pick -o 'an empty log|1 of 3 voters|1, 2 and 3 never campaigned|The network lost'
-  The network lost
-  The network lost
+  >   raftsim explain s.json --set network.messages=[] --set network.drop=70% --node "python3 -S ../tests/nodes/complete.py $variant"
+  > done | pick '^node (role|timers)'
+  node role term vote commit members
+  node timers campaigns starts writes refused
+  node role term vote commit last entry members
+  node timers starts writes refused
 
-## Faults that take no time are faults too
+## Faults that take no time are faults too, also in the first instant of a window
 
-  $ missed() { scenario "$1"', "expect": {"commits_at_least": 9999}' | raftsim run - --details | counted "$2"; }
-  $ missed '"faults": [{"at": "500ms", "restart": [1, 2, 3]}]' 'had a fault|Nodes 1, 2 and 3 went down 3 times'
-  Nodes 1, 2 and 3 went down 3 times
+  $ missed() { scenario "$1"', "expect": {"during": [{"from": "500ms", "commits_at_least": 999}]}' | raftsim explain - | table 'How it began'; }
+  $ missed '"faults": [{"at": "500ms", "restart": [1, 2, 3]}]' | pick restarts
+  0.500 s node 1 restarts, with its log up to entry 26
+  0.500 s node 2 restarts, with its log up to entry 26
+  0.500 s node 3 restarts, with its log up to entry 26
   [1]
-  $ missed '"faults": [{"at": "500ms", "clock": {"nodes": 2, "jump": "2s"}}]' 'had a fault|the last one struck at [0-9.]+ s: clock'
-  the last one struck at N s: clock
+  $ missed '"faults": [{"at": "500ms", "clock": {"nodes": 2, "jump": "2s"}}]' | pick clock
+  0.500 s the clock of node 2 jumps 2 s ahead
   [1]
 
-## A leader's replies are not counted as requests without an answer
+## A silent link is shown
 
 The leader sends node 3 nothing but its refusals of votes, and does not adopt that node's terms.
 
   $ example 's/^    if (message->term > raft->term) {/if (message->term > raft->term \&\& from != 3) {/
   >   /^static void send_entries/,/^{/s/^{/{ if (follower == 3) return;/'
   $ scenario '"faults": [{"at": "0s", "expire_timer": 1}], "workload": {"sessions": false}, "expect": {"progress_within": "2s"}' >s.json
-  $ raftsim explain s.json --node ./my.so | counted 'answered none|It sent no heartbeat, entry or snapshot there'
-  It sent no heartbeat, entry or snapshot there
+  $ raftsim explain s.json --node ./my.so | table Messages | pick '^1 -> 3'
+  1 -> 3 9 1.986 s vote_response: term 1, refused
+  1 -> 3 1 0.001 s vote_request: term 1, last entry 0 of term 0
+
+Here the leader never sends anything to node 3, and node 3 is cut off.
+
+  $ raftsim explain s.json --node ./my.so --set 'faults.1={at:5ms,cut:{from:3,to:rest}}' --set expect.progress_within=never \
+  >   --set 'expect.during=[{from:500ms,commits_at_least:999}]' | table Messages | pick '^[12] -> 3'
+  1 -> 3 0 0.001 s vote_request: term 1, last entry 0 of term 0
+  2 -> 3 0
+  [1]
 
 ## Nodes may send messages as they start
 
@@ -150,8 +183,11 @@ The leader sends node 3 nothing but its refusals of votes, and does not adopt th
   $ sed -i 's/.timeout = timeout/&, .start = timeout/' my_node.c
   $ cc -g -shared -fPIC -I"$(raftsim --includedir)" my_*.c -o my.so
   $ scenario '"expect": {"progress_within": "1s"}' >s.json
-  $ raftsim explain s.json --node ./my.so | counted 'and never won'
-  and never won
+  $ raftsim explain s.json --node ./my.so | table Timers
+  node timers campaigns starts writes refused
+  1 2 3 1 13 13
+  2 2 3 1 13 13
+  3 1 2 1 13 13
 
 ## A wait is blamed on what blocked the node, although a fault of its disk lasted longer
 
@@ -164,106 +200,10 @@ The leader sends node 3 nothing but its refusals of votes, and does not adopt th
   $ reason 200ms '"pause": "leader", "for": "1ms"'
   "reason":"disk"
 
-## A count that leaves out what a node got as follower says so (all)
-
-Node 1 is replaced as leader, and then refuses commands and appends its successor's entries.
-
-  $ scenario '"faults": [{"at": "0s", "expire_timer": 1}, {"at": "500ms", "transfer": 2}], "expect": {"commits_at_most": 1}' >s.json
-  $ raftsim run s.json | counted -i '(as leaders?, )?nodes? [0-9 and]+ (got|appended) [0-9]+ (commands|entries)'
-  As leaders, nodes 1 and 2 got N commands
-  As leaders, nodes 1 and 2 appended N entries
-  [1]
-
-A black box does not show when it leads, so all its commands count.
+## A black box has no table of the nodes (all)
 
   $ scenario '"workload": {"clients": 1, "rate": "5/s", "operations": {"set": 1}}, "expect": {"answers_at_least": 99}' >s.json
-  $ raftsim run s.json --node 'python3 -S ../tests/nodes/complete.py black-box' |
-  >   unwrap | pick -io '(as leaders?, )?nodes 2 and 3 got'
-  Nodes 2 and 3 got
-  [1]
-
-## A count of the whole run says so in the report of a window
-
-  $ scenario '"workload": {"give_up": "30ms", "delay": "20ms"}, "expect": {"during": [{"from": "900ms", "answers_at_least": 99}]}' >s.json
-  $ raftsim run s.json | counted -i '(in this run, )?clients gave up [0-9]+ of [0-9]+'
-  In this run, clients gave up N of N
-  [1]
-
-## The report of a missed expectation states only what it has counted
-
-  $ missed() { scenario "$1"', "expect": {"during": [{"from": "500ms", "commits_at_least": 999}]}' | raftsim run - | unwrap; }
-
-The messages of a leader are those of its last term.
-
-  $ missed '"faults": [{"at": "0s", "expire_timer": 1}, {"at": "100ms", "isolate": 3},
-  >   {"at": "600ms", "transfer": 2}, {"at": "700ms", "transfer": 1}]' | pick -o 'As leader[^,]*, node 1 sent'
-  As leader of term 3, node 1 sent
-  [1]
-
-The timeouts are those that the nodes have.
-
-  $ missed '"raft": {"by_node": [{"nodes": [1, 2], "election_timeout": "5s..6s"}, {"nodes": 3, "election_timeout": "4s..5s"}]}' |
-  >   pick -o '"election_timeout" is [^.]*'
-  "election_timeout" is between 4s and 6s
-  [1]
-
-A fault in the first instant belongs to the window.
-
-  $ missed '"faults": [{"at": "500ms", "clock": {"nodes": 1, "jump": "5s"}}]' | pick -o 'had a fault|struck at [0-9.]+ s: clock'
-  struck at 0.500000 s: clock
-  [1]
-
-Clients that give up do not wait for each answer, and their reads are not commands.
-
-  $ missed '"workload": {"rate": "max", "give_up": "12ms", "operations": {"set": 1}}' | pick -o 'only after an answer|one operation at a time'
-  one operation at a time
-  [1]
-  $ missed '"workload": {"give_up": "30ms", "delay": "20ms", "operations": {"read": 1}}' | counted 'gave up [0-9]+ of [0-9]+ [a-z]+'
-  gave up N of N operations
-  [1]
-
-## The settings in a report are those that the nodes had
-
-  $ missed() { echo '{"duration": "2s", '"$1"', "expect": {"answered_within": "30ms", "reads_at_least": 999}}' | raftsim run - | unwrap; }
-  $ missed '"raft": {"by_node": [{"nodes": "all", "max_sessions": 1}]}, "workload": {"clients": 12, "rate": "max", "start": "600ms", "operations": {"set": 1}}' |
-  >   pick -o '"max_sessions" is [0-9]+( on node)?' | sort -u
-  "max_sessions" is 1 on node
-  [1]
-
-A restart can change them.
-
-  $ restarts() { echo '"faults": [{"at": "'$1'", "crash": "all"}, {"after": "10ms", "restart": "all", "raft": {'"$2"'}}]'; }
-  $ missed "$(restarts 10ms '"max_pending_reads": 2')"', "raft": {"max_pending_reads": 1}, "network": {"delay": "20ms"},
-  >   "workload": {"clients": 8, "rate": "max", "start": "600ms", "operations": {"read": 1}}' |
-  >   pick -o '"max_pending_reads" is [0-9]+( on node|\))' | sort -u
-  "max_pending_reads" is 2 on node
-  "max_pending_reads" is 2)
-  [1]
-  $ missed "$(restarts 700ms '"election_timeout": "150ms..300ms"')"', "raft": {"election_timeout": "5s..6s"}' |
-  >   pick -o '"election_timeout" is [^.]*' | sort -u
-  "election_timeout" is between 150ms and 6s
-  [1]
-
-The settings of a node that is down, or that restarts in the first instant, do not count.
-
-  $ timeouts() { # FAULTS
-  >   echo '{"duration": "3s", "faults": ['"$1"'], "expect": {"during": [{"from": "1s", "commits_at_least": 99}]}}' |
-  >     raftsim run - | unwrap | pick -o '"election_timeout" is [^.]*' | sort -u
-  > }
-  $ slow='"raft": {"election_timeout": "5s..6s"}'
-  $ timeouts '{"at": "500ms", "crash": "all"}, {"at": "1s", "restart": "all", '"$slow"'}'
-  "election_timeout" is between 5s and 6s
-  [1]
-  $ timeouts '{"at": "1s", "crash": "all"}, {"at": "1s", "restart": "all", '"$slow"'}'
-  "election_timeout" is between 5s and 6s
-  [1]
-  $ timeouts '{"at": "500ms", "crash": "all"}, {"at": "900ms", "restart": [1, 2], '"$slow"'}'
-  "election_timeout" is between 5s and 6s
-  [1]
-
-A session may have been closed under an earlier limit, so the reason for a wait quotes none.
-
-  $ missed "$(restarts 1s '"max_sessions": 4096')"', "raft": {"max_sessions": 1}, "workload": {"clients": 8, "start": "600ms", "operations": {"set": 1}}' |
-  >   pick -o 'its session had been closed [^)]*\)' | sort -u
-  its session had been closed (see "max_sessions")
+  $ raftsim explain s.json --node 'python3 -S ../tests/nodes/complete.py black-box' | pick -o 'The nodes at|^node .*|Messages from'
+  node timers starts writes writes done
+  Messages from
   [1]

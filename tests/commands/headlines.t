@@ -100,7 +100,7 @@ The vote has a file of its own, and so has the snapshot. One of them is renamed 
   $ sed -i 's/self.log = Log(before, term)/self.log = Log(before, term + 1)/' compacting_raft.py
   $ scenario '"nodes": 3, "workload": {"clients": 1, "rate": "20/s", "sessions": false}, "snapshots": {"every": 3, "keep": 0},
   >   "faults": [{"at": "0s", "expire_timer": 1}, {"at": "10ms", "crash": 3, "for": "600ms"}]' >late.json
-  $ told explain late.json --node compacting.py; pick 'wrong term|^at |last message' <out
+  $ told explain late.json --node compacting.py; pick 'wrong term|^at self|last message' <out
   The snapshot of node N has the wrong term
   at self.log = Log(before, term + N)
   The last message before that was sent in step N by node N, which is its

@@ -138,8 +138,8 @@ A user who gives another node has chosen it.
   $ hash_of() { raftsim run "$1" --json | members hash; }
   $ test "$(hash_of calm.json)" = "$(hash_of shrunk.json)"
   $ scenario '"shrunk_with": "a\n::error::b \u001b[2J $(c)"' >odd.json; raftsim run odd.json -q
-  Note: odd.json was shrunk with --node 'a?::error::b ?[2J $(c)', but this is a run of raftsim's built-in Raft.
-  To use the implementation that failed: raftsim run odd.json --node 'a?::error::b ?[2J $(c)'
+  Note: odd.json was shrunk with --node $'a\012::error::b \033\1332J \044\050c\051', but this is a run of raftsim's built-in Raft.
+  To use the implementation that failed: raftsim run odd.json --node $'a\012::error::b \033\1332J \044\050c\051'
   1 of 1 scenario as expected (raftsim's built-in Raft)
   $ scenario '"shrunk_with": 3' >odd.json; refused raftsim run odd.json | pick shrunk_with
   odd.json:1:55: /shrunk_with: 3 is not an implementation; write the value of --node as a string

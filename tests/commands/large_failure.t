@@ -15,11 +15,11 @@ Saved failures are read back, however long the run was.
   $ raftsim sweep long.json --seeds 1..1 -j 1 --failures f &>/dev/null
   [1]
   $ [ $(wc -c <f/long-1.json) -gt 8388608 ]
-  $ raftsim replay f/long-1.json | pick -o 'at least 9000000 commits' | uniq
-  at least 9000000 commits
+  $ raftsim replay f/long-1.json | pick -o 'commits_at_least 9,000,000'
+  commits_at_least 9,000,000
   [1]
-  $ raftsim explain - <f/long-1.json | pick -o 'at least 9000000 commits' | uniq
-  at least 9000000 commits
+  $ raftsim explain - <f/long-1.json | pick -o 'commits_at_least 9,000,000'
+  commits_at_least 9,000,000
   [1]
   $ refused raftsim check f/long-1.json
   raftsim: f/long-1.json: the file is too large: a scenario may have 16 MiB and 200000 values; for a saved failure, use 'raftsim replay'

@@ -164,9 +164,8 @@ So it is if the acknowledgement waits for another save, but not if the node stop
 ## A stop without a fault fails the run, also if a receiver is down
 
   $ build 's/if (sim_adapter_send_fails(node, to)) {/& sim_adapter_stop(node, "100%s refused");/'
-  $ play test/leader-down | pick -A1 '^(FAILED|BROKEN)'
+  $ play test/leader-down | pick '^(FAILED|BROKEN)'
   FAILED: node 1 stops by itself: 100%s refused (--node ./my.so)
-  To reproduce it: raftsim run test/leader-down --seed 1 --node ./my.so --rules --portable
   [3]
 
 ## A save fails while the disk is full, and the node may go on
@@ -201,8 +200,8 @@ So it is if the acknowledgement waits for another save, but not if the node stop
   [1]
   $ failing '"saves": "30%"'
   $ raftsim run s.json --node ./my.so | pick 'saves'
-  /faults/0: the step "fail_calls" never happened: saves cannot fail in this implementation
-  lacks failed_saves (required), pre_vote (optional), check_quorum (optional)
+  The fault "fail_calls" never happened: saves cannot fail in this
+  The node lacks failed_saves (required), pre_vote (optional), check_quorum
   [1]
 
 ## A topic does not count if no such call has failed (all)

@@ -202,7 +202,7 @@ The adapter saves this entry behind the back of the library, so the run fails af
 ## A long sentence about a rule keeps its end (all)
 
   $ build 's/^        replace_log(raft, &sent);/& raft->vote = 0;/'
-  $ play test/churn --seed 2 | pick -o '1..13 \.\.\. entry|and forgets that it voted'
+  $ play test/churn --seed 2 | unwrap | pick -o '1..13 \.\.\. entry|and forgets that it voted'
   1..13 ... entry
   and forgets that it voted
   [1]

@@ -36,12 +36,12 @@ is held against it. What it does wrong is.
   >   run $name --set other_rafts=null --rules --seed 2 | tail -n 3
   > done | grep -c 'AS EXPECTED'
   7
-  $ run nodes-9-churn --rules | pick -o 'at once, though no majority has answered'
+  $ run nodes-9-churn --rules | unwrap | pick -o 'at once, though no majority has answered'
   at once, though no majority has answered
   [1]
   $ raftsim explain ../scenarios/etcd/removed-leader-votes.json --node etcd |
-  > unwrap | pick -o 'For node [^.]*is uncommitted'
-  For node 2, the members are 1, 2; entry 1165 is uncommitted
+  > table 'The nodes' | pick -o '[0-9, ]*.uncommitted.'
+  2 1, 2 (uncommitted)
 
 ## What Go reserves does not count against the limit on memory (all)
 
@@ -61,14 +61,22 @@ See scenarios/etcd/README.md.
 
   $ needs_etcd
   $ grep -qs 'Version *= "3\.4\.' /usr/share/gocode/src/go.etcd.io/etcd/version/version.go || exit 80
-  $ run etcd/snapshot-ignored --details | unwrap | pick -o 'As leader of term [0-9]+, node 1 sent [^.]* to node 2|Node 2 [^.]*(snapshot|accepted)[^.]*' | uniq
-  As leader of term 2, node 1 sent 223 heartbeats, 13 snapshot requests and no entries to node 2
-  Node 2 accepted 236 and rejected none, and acknowledged up to entry 61
-  Node 2 needs the snapshot up to entry 119 of term 2, and has not installed it
-  $ raftsim explain etcd/snapshot-ignored --node etcd | pick -o 'the members are|Node 2 needs the snapshot|that did not fit' | uniq
-  the members are
-  Node 2 needs the snapshot
-  that did not fit
+  $ raftsim explain etcd/snapshot-ignored --node etcd >out; table 'The nodes' <out; table Messages <out | pick '^1 -> 2'
+  node role term vote commit snapshot last entry members
+  1 leader 2 1 119 119 191 of term 2 voters 1, 4, 5; old
+  voters 1, 2, 3
+  (uncommitted)
+  2 follower 2 1 61 61 of term 2 1, 2, 3
+  3 down 2 1 119 of term 2
+  4 follower 2 119 191 of term 2 voters 1, 4, 5; old
+  voters 1, 2, 3
+  (uncommitted)
+  5 follower 2 119 191 of term 2 voters 1, 4, 5; old
+  voters 1, 2, 3
+  (uncommitted)
+  A node that is down shows what its disk has.
+  1 -> 2 223 13.995 s append_request: term 2, heartbeat, commit
+  1 -> 2 13 13.414 s install_request: term 2, snapshot entry
   $ run etcd/dies/snapshot-unfinished | pick -o 'panic: unexpected error getting unapplied entries' | uniq
   panic: unexpected error getting unapplied entries
   [3]

@@ -156,9 +156,8 @@ A follower answers a snapshot that it does not install.
   $ told test/composed --seed 1
   line: return // too early
   line: return true
-  $ unwrap <out | pick -o 'matches up to 0|acknowledged up to|does not install a snapshot|has not installed it'
+  $ unwrap <out | pick -o 'matches up to 0|acknowledged up to|does not install a snapshot'
   does not install a snapshot
-  has not installed it
 
 A restart does not lose a vote that the node has never recorded.
 

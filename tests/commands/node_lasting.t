@@ -3,8 +3,8 @@ tested in tests/sim/clients/test_clients_lasting.c.
 
   $ cp ../tests/python/*_raft.py ../tests/python/compacting.py .
   $ sed '/def append/,+5d' compacting.py >plain.py
-  $ found='the (append of|value) v[0-9]+ [a-z ]*|read no value|AS EXPECTED'
-  $ run() { raftsim run "$@" 2>&1 | unnamed >out; unwrap <out | pick -o "$found" | sed 's/v[0-9][0-9]*/vN/' | sort -u; }
+  $ found='[Tt]he (append of|value) v[0-9]+ [a-z ]*|read no value|AS EXPECTED'
+  $ run() { raftsim run "$@" 2>&1 | unnamed >out; unwrap <out | pick -o "$found" | sed 's/v[0-9][0-9]*/vN/; s/^The/the/' | sort -u; }
   $ calm() { scenario '"workload": {"clients": 2, "rate": "40/s", "keys": 1, "operations": {"set": 3, "read": 1}}' >calm.json; }
   $ calls() { sed -n 's/.*client [0-9]* \(appended\|deleted\|wrote\) .*/\1/p' trace | sort -u | xargs; }
 
@@ -38,7 +38,7 @@ The label of a snapshot is too early, and all nodes restart.
   $ scenario '"workload": {"clients": 2, "rate": "100/s", "stop": "300ms", "operations": {"set": 1}, "appends": "100%"},
   >   "faults": [{"at": "0s", "expire_timer": 1}, {"at": "400ms", "compact": "all"}, {"at": "450ms", "crash": "all", "for": "1ms"}],
   >   "expect": {"progress_within": "5s"}' >twice.json
-  $ DEFECT=labelled_early raftsim explain twice.json --node ./compacting.py 2>&1 | unwrap | pick -o 'The append of v[0-9]+ [a-z ]*twice|The rule [^.(]*[a-z]' | sed 's/v[0-9][0-9]*/vN/'
+  $ DEFECT=labelled_early raftsim explain twice.json --node ./compacting.py 2>&1 | unwrap | pick -o 'The append of v[0-9]+ [a-z ]*twice|The rule [^.(]*[a-z]' | sed 's/v[0-9][0-9]*/vN/' | uniq
   The append of vN was applied twice
   The rule A call takes effect at most once
 

@@ -222,6 +222,7 @@ It is not said to lack them, also when its report is read back.
   [1]
   $ pick -o '[^"]*own leases' <junit.xml
   a scenario cannot control the node's own leases
+  >a scenario cannot control the node's own leases
 
 ## What the kit cannot run is refused by name (all)
 

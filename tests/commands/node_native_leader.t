@@ -18,13 +18,13 @@ A black box of the native kit says when it leads: in a line that it prints, or i
 ## Two leaders in a term violate Election Safety, and the correct server passes (all)
 
   $ for leader in "$line" "$status"; do
-  >   defect=even_majority settings "$leader"; run halves.json | unwrap | pick -o 'node . said that it leads term 1, but node . said the same'
+  >   defect=even_majority settings "$leader"; run halves.json | unwrap | pick -o 'Node . said that it leads term 1, but node . said the same'
   >   settings "$leader"; run halves.json | pick -o '^partly +Election Safety|^AS EXPECTED' | tr -s ' '
   > done
-  node 2 said that it leads term 1, but node 4 said the same
+  Node 2 said that it leads term 1, but node 4 said the same
   partly Election Safety
   AS EXPECTED
-  node 2 said that it leads term 1, but node 4 said the same
+  Node 2 said that it leads term 1, but node 4 said the same
   partly Election Safety
   AS EXPECTED
   $ defect=even_majority settings "$line"; raftsim explain halves.json --node mine.json 2>&1 | pick -o 'node . says that it leads term 1' | sort -u

@@ -47,7 +47,7 @@ The verdict says what was not checked.
   FAILED: linearizability was violated
   [1]
   $ run | unwrap | pick -o 'Reads may be stale, but.* for [0-9.]* s'
-  Reads may be stale, but the client had been asking one node after the other for 2.000000 s
+  Reads may be stale, but the client had been asking one node after the other for 2.000 s
   [1]
   $ plant 'stale_read early_reply' -e "$stale" -e '1a"state": true,'; verdict
   An acknowledged write was lost

@@ -27,7 +27,7 @@ in another format. `new_format` still reads the old one, and `only_new_format` d
   node 1: argument new
   node 2: argument old
   node 2: argument new
-  /faults/4: the optional step "upgrade" never happened: no node matched
+  /faults/4: the optional fault "upgrade" never happened: no node matched
   $ pick -o 'upgrade: .*' <trace
   upgrade: node 1 runs the new version from now on (/faults/1)
   upgrade: node 2 runs the new version from now on (/faults/3)
@@ -71,9 +71,9 @@ The run of a seed differs between compilers and C libraries.
   "name":"upgrade","result":"not_tested","runs":0,"floor":0,"reason":"the node has no new version"
   [1]
   $ scenario '"workload": {"clients": 0}, "faults": [{"at": "1ms", "upgrade": 1}]' >one.json
-  $ run one.json | pick -o '/faults/0.*|upgrade .required.'
+  $ run one.json | unwrap | pick -o '[Tt]he fault "upgrade"[^.]*version|upgrade .required.'
   upgrade (required)
-  /faults/0: the step "upgrade" never happened: this implementation has no new version
+  The fault "upgrade" never happened: this implementation has no new version
   [1]
 
 ## A missing program is found before any run

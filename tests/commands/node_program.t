@@ -156,15 +156,11 @@ Releases saved such failures.
 
 ## The error of a node that crashes comes last, without a table
 
-  $ DOES='[ $n -lt 2 ] || { echo "KeyError: 3" >&2; exit 1; }' run x.json --node "sh $follower" | sed '/The last steps/d; /^\[/d; /^FAILED/,$d' | uniq
+  $ DOES='[ $n -lt 2 ] || { echo "KeyError: 3" >&2; exit 1; }' run x.json --node "sh $follower" | pick 'KeyError|The run ended'
   KeyError: 3
   Node 1 crashed: KeyError
-      node 1: the program ended with exit code 1: KeyError: 3
-    The run ended in step 4, at 0.000500 s.
-  
-  x.json, seed 1 (--node 'sh ../tests/nodes/follower.sh')
-    --details prints the whole summary, and -v the trace too.
-  
+  node 1: the program ended with exit code 1: KeyError: 3
+  The run ended in step 4, at 0.001 s.
   [3]
 
 ## A state that no answer can show is a finding
@@ -266,8 +262,11 @@ If it ends at some time of its own, that is what is wrong with it.
   deadline_us is 50000, now_us is 202984. A deadline is a time of the node's clock in microseconds, not a duration
   [3]
   $ sed 's/self.answer\["deadline_us"\] =/_ =/' $template >never.py
-  $ run x.json --node "$(interpreter) never.py" | unwrap | pick -o 'Nodes [^.]* had set no timer' | uniq
-  Nodes 1, 2 and 3 had set no timer
+  $ run x.json --node "$(interpreter) never.py" | table Timers
+  node timers campaigns starts writes refused
+  1 0 0 1 28 28
+  2 0 0 1 28 28
+  3 0 0 1 27 27
   [1]
 
 ## Crashes are told apart, and can be waived (all)
@@ -391,7 +390,7 @@ and a leader follows a later term.
   1 timer: too few votes
   1 timer
   [1]
-  $ raftsim explain x.json --node 'sh late.sh' --all | unwrap | pick -o 'steps down as leader of term 1:?'
+  $ raftsim explain x.json --node 'sh late.sh' --all | unwrap | pick -o 'steps down as leader of term 1:?' | uniq
   steps down as leader of term 1
 
 ## Many messages are no storm if commands cause them (all)

@@ -90,8 +90,9 @@ A voter that does the same is still accused.
 ## A restart is held against what was promised (all)
 
   $ story "$power"
-  $ run forgets-vote | unwrap | pick -o 'node . restarted with[^.]*'
-  node 1 restarted with term 1 and no vote, but it had given its vote in that term to node 1
+  $ run forgets-vote | unwrap | pick -o 'Node . restarted with[^.]*'
+  Node 1 restarted without its vote Durable before Acknowledged (paper, Figure 2) was violated in step 294, at 0
+  Node 1 restarted with term 1 and no vote, but it had given its vote in that term to node 1
   [1]
   $ check 'forgets-vote opaque'
   "check":"durable_before_acknowledged.vote_forgotten"
@@ -146,8 +147,9 @@ A follower whose disk hangs acknowledges what it has not stored.
 ## The state machine gets each entry once, in order (all)
 
   $ story '"faults": []'
-  $ run skips-entry | unwrap | pick -o 'node . applied entry . out of order[^.]*'
-  node 1 applied entry 6 out of order, after entry 4
+  $ run skips-entry | unwrap | pick -o 'Node . applied entry . out of order[^.]*'
+  Node 1 applied entry 6 out of order State Machine Safety (paper, Figure 3) was violated in step 99, at 0
+  Node 1 applied entry 6 out of order, after entry 4
   [1]
   $ story '"snapshots": {"every": 3, "keep": 0},
   > "network": {"duplicate": "50%", "delay": {"exponential": "20ms"}},

@@ -183,7 +183,7 @@ It is no sign of a defect if a timer is cancelled, or if an exception leaves a `
   FAILED: leader_completeness was violated (--node ../tests/python/threaded.py)
   [1]
   $ finds forgotten_vote crashes
-  FAILED: durable_before_acknowledged was violated (--node ../tests/python/threaded.py)
+  FAILED: durable_before_acknowledged was violated (--node ...ython/threaded.py)
   [1]
   $ finds even_majority elections --set host.preempts=false --seed 2
   FAILED: election_safety was violated (--node ../tests/python/threaded.py)
@@ -331,15 +331,16 @@ It logs them at once, and commits one at a time.
   $ export DEFECT=forgotten_vote
   $ scenario '"workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": 1},
   >   {"at": "20ms", "crash": 3}, {"at": "50ms", "crash": [1, 2], "for": "1ms"}]' >vote.json
-  $ run vote.json --failures kept | pick '^FAILED'
-  FAILED: durable_before_acknowledged was violated (--node ../tests/python/threaded.py)
+  $ run vote.json --failures kept | pick '^FAILED' | unnamed
+  FAILED: durable_before_acknowledged was violated
   [1]
   $ raftsim replay kept/*.json --node $threaded 2>&1 | tail -n 2
   STILL FAILING in the same way (--node ../tests/python/threaded.py)
     The run is identical to the recorded one, byte for byte.
   [1]
-  $ raftsim explain kept/*.json --node $threaded | unwrap | pick -o 'node . restarted with[^.]*'
-  node 1 restarted with term 1 and no vote, but it had given its vote in that term to node 1
+  $ raftsim explain kept/*.json --node $threaded | unwrap | pick -o 'Node . restarted with[^.]*'
+  Node 1 restarted without its vote time, s step node [ 0
+  Node 1 restarted with term 1 and no vote, but it had given its vote in that term to node 1
   $ [ -n "$(left_out view)" ] || { raftsim view kept/*.json --node $threaded -o page.html &>/dev/null; test -s page.html; }
 
 ## What a Raft prints is hidden, and changes no run (all)

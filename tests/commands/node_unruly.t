@@ -145,6 +145,8 @@ Without -g, it has its functions.
   $ raftsim merge 1.json 2.json | pick '^BROKEN'
   BROKEN: Node 2 aborts in die
   BROKEN: Node 2 aborts in die
+  BROKEN u.c:51 Node 2 aborts in die
+  BROKEN u.c:51 Node 2 aborts in die
   [1]
 
 ## A saved crash stays the same when its line moves, and is not another one (all)

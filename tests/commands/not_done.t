@@ -6,13 +6,13 @@ What raftsim did not do is not reported as done.
 ## The data that a program stores itself is not corrupted in its place (all)
 
   $ scenario '"workload": {"clients": 0}, "faults": [{"at": "600ms", "corrupt": 2, "what": "hard_state"}, {"at": "700ms", "restart": 2}]' >s.json
-  $ raftsim run --details s.json --node "$complete files" --trace - | pick -o 'refuses to start|corruption \(required\)|the step .*|^(FAILED|AS EXPECTED)'
+  $ raftsim run --details s.json --node "$complete files" --trace - | pick -o 'refuses to start|corruption \(required\)|The fault [^:]*|^(FAILED|AS EXPECTED)'
   corruption (required)
-  the step "corrupt" never happened: the program stores its data itself, and does not declare detects_damage
+  The fault "corrupt" never happened
   FAILED
   [1]
-  $ raftsim run s.json --node "$complete files" --portable | unwrap | pick -o 'the optional step [^:]*|AS EXPECTED'
-  the optional step "corrupt" never happened
+  $ raftsim run s.json --node "$complete files" --portable | unwrap | pick -o 'the optional fault [^:]*|AS EXPECTED'
+  the optional fault "corrupt" never happened
   AS EXPECTED
 
 If raftsim is the storage, the checksums are its own.
@@ -24,8 +24,8 @@ If raftsim is the storage, the checksums are its own.
 ## Such a program loses no durable writes, and gets no initial logs (all)
 
   $ scenario '"workload": {"clients": 0}, "faults": [{"at": "600ms", "crash": 2, "lost_writes": "all"}]' >s.json
-  $ raftsim run s.json --node "$complete" | pick -o 'the step [^:]*|^(FAILED|AS EXPECTED)'
-  the step "crash" never happened
+  $ raftsim run s.json --node "$complete" | pick -o 'The fault [^:]*|^(FAILED|AS EXPECTED)'
+  The fault "crash" never happened
   FAILED
   [1]
   $ scenario '"workload": {"clients": 0}, "disk": {"fsync_lies": "50%"}, "initial": [{"node": 1, "log": [1]}]' >s.json

@@ -5,8 +5,8 @@ What follows from the rows of options: their values, and where they are passed o
 
 ## Each duration is read as in a scenario
 
-  $ raftsim run good.json --max-virtual-time 1500us | pick reproduce
-  To reproduce it: raftsim run good.json --seed 1 --max-virtual-time 1500us
+  $ raftsim run good.json --max-virtual-time 1500us | pick ^Repeat
+  Repeat: raftsim run good.json --seed 1 --max-virtual-time 1500us
   [1]
   $ raftsim sweep good.json --seeds 1..2 --time 0.5m --max-wall-time 90.5s -q
   PASSED: 2 runs (raftsim's built-in Raft)

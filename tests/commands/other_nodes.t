@@ -8,7 +8,7 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
 ## --allow waives a failure of a run, and says so
 
   $ raftsim run s.json --node $twice --allow exactly_once --failures f | tail -n 1
-  ALLOWED: exactly_once.logged_without_request is waived by --allow (--node ../build/tests/variants/logged-twice.so)
+  ALLOWED: exactly_once.logged_without_request is waived by --allow (--node ...gged-twice.so)
   $ raftsim run s.json --node $twice --allow exactly_once --json | members verdict exit_code
   "verdict":"allowed"
   "exit_code":0
@@ -16,7 +16,7 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
   s.json: waived by --allow: exactly_once.logged_without_request, in 12 runs, first with seed 1
   12 of 12 runs as expected (--node ../build/tests/variants/logged-twice.so)
   $ raftsim run s.json --node $twice --allow progress | pick ^FAILED
-  FAILED: exactly_once was violated (--node ../build/tests/variants/logged-twice.so)
+  FAILED: exactly_once was violated (--node ...d/tests/variants/logged-twice.so)
   [1]
   $ ls
   s.json
@@ -51,7 +51,7 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
   ALLOWED: lease_excludes_leaders is waived by --allow (raftsim's built-in Raft)
   $ sed -i 's/"commits_at_least": 0/"commits_at_least": 100000/' rule.json
   $ raftsim run rule.json --rules --allow lease_excludes_leaders | pick ^FAILED
-  FAILED: an expectation was not met, and that is not waived (raftsim's built-in Raft)
+  FAILED: an expectation was missed, and that is not waived (raftsim's built-in Raft)
   [1]
 
 ## --allow waives a death
@@ -66,7 +66,7 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
 ## --portable drops counts and deadlines, and lets steps be left out
 
   $ raftsim run add-server --node $tick --set other_rafts=null | pick ^FAILED
-  FAILED: an expectation was not met (--node ../build/tests/tick.so)
+  FAILED: 1 fault never happened (--node ../build/tests/tick.so)
   [1]
   $ raftsim explain add-server --node $tick --set other_rafts=null | pick 'node lacks'
   The node lacks what the scenario requires: members.

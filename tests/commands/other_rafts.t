@@ -32,7 +32,7 @@ The shipped scenarios on Rafts other than the built-in one, and the key "other_r
   ../scenarios/single-server-2015.json: the scenario needs the built-in Raft
   1 of 2 scenarios as expected, 1 needs what this Raft lacks
   $ pick -o '<skipped[^>]*>' <report.xml
-  <skipped message="the scenario needs the built-in Raft"/>
+  <skipped message="the scenario needs the built-in Raft">
   $ run single-server-2015 --seeds 1..2 | tail -n 1 | unnamed
   UNDECIDED: no scenario could be tested
   [1]
@@ -110,7 +110,7 @@ Even at any pace, commands have to be committed.
   $ slow
   $ in_c
   $ run ../scenarios -q | tail -n 1
-  47 of 129 scenarios as expected, 82 need what this Raft lacks (--node ./my.so)
+  48 of 130 scenarios as expected, 82 need what this Raft lacks (--node ./my.so)
 
 ## The figures of the paper overwrite entries, and Figure 8 finds its defect (all)
 

@@ -11,75 +11,75 @@ those of one with this script. The exit code is that of --strict.
 ## Steps that changed nothing
 
   $ steps '{"at": "1s", "crash": 1}, {"at": "2s", "crash": 1}'
-  /faults/1: the step "crash" had no effect: no node that it selected was up
+  /faults/1: the fault "crash" had no effect: no node that it selected was up
   [1]
   $ steps '{"at": "1s", "resume": 1}'
-  /faults/0: the step "resume" had no effect: no node that it selected was paused
+  /faults/0: the fault "resume" had no effect: no node that it selected was paused
   [1]
   $ steps '{"at": "1s", "restart": "crashed"}'
-  /faults/0: the step "restart" had no effect: no node that it selected could start; to restart all running nodes, use "crash" with "for"
+  /faults/0: the fault "restart" had no effect: no node that it selected could start; to restart all running nodes, use "crash" with "for"
   [1]
   $ steps '{"at": "1s", "heal": "all"}'
-  /faults/0: the step "heal" had no effect: nothing was broken
+  /faults/0: the fault "heal" had no effect: nothing was broken
   [1]
   $ steps '{"at": "1s", "heal": "network"}'
-  /faults/0: the step "heal" had no effect: nothing was broken
+  /faults/0: the fault "heal" had no effect: nothing was broken
   [1]
   $ steps '{"at": "1s", "isolate": 1}' '"nodes": 1'
-  /faults/0: the step "isolate" had no effect: it separated no nodes
+  /faults/0: the fault "isolate" had no effect: it separated no nodes
   [1]
   $ steps '{"at": "1s", "partition": ["all"]}'
-  /faults/0: the step "partition" had no effect: it separated no nodes
+  /faults/0: the fault "partition" had no effect: it separated no nodes
   [1]
   $ steps '{"at": "1s", "add": 2}'
-  /faults/0: the step "add" had no effect: the members already were as requested
+  /faults/0: the fault "add" had no effect: the members already were as requested
   [1]
 
 What the scenario allows is said, and is not a failure.
 
   $ steps '{"at": "1s", "crash": 1}, {"at": "2s", "crash": 1, "optional": true}'
-  /faults/1: the step "crash" had no effect: no node that it selected was up
+  /faults/1: the fault "crash" had no effect: no node that it selected was up
   $ steps '{"when": {"term_reached": 99}, "crash": 1, "optional": true}'
-  /faults/0: the optional step "crash" never happened: it has been waiting since 0.000000 s for {"term_reached": 99}
+  /faults/0: the optional fault "crash" never happened: it has been waiting since 0.000000 s for {"term_reached": 99}
 
 ## Steps that took effect, but that no node felt
 
   $ down() { steps '{"at": "1s", "crash": 3}, {"at": "2s", '"$1"'}'; }
   $ down '"isolate": 3'
-  /faults/1: the step "isolate" had no effect: each link that it selected led to or from a node that was down all the time
+  /faults/1: the fault "isolate" had no effect: each link that it selected led to or from a node that was down all the time
   [1]
   $ down '"partition": [[1, 2], [3]], "for": "1s"'
-  /faults/1: the step "partition" had no effect: each link that it selected led to or from a node that was down all the time
+  /faults/1: the fault "partition" had no effect: each link that it selected led to or from a node that was down all the time
   [1]
   $ down '"cut": {"from": "clients", "to": 3}'
-  /faults/1: the step "cut" had no effect: each link that it selected led to or from a node that was down all the time
+  /faults/1: the fault "cut" had no effect: each link that it selected led to or from a node that was down all the time
   [1]
   $ down '"link": {"from": 1, "to": 3, "delay": "1s"}'
-  /faults/1: the step "link" had no effect: each link that it selected led to or from a node that was down all the time
+  /faults/1: the fault "link" had no effect: each link that it selected led to or from a node that was down all the time
   [1]
   $ down '"disk": {"nodes": 3, "fsync": "1s"}'
-  /faults/1: the step "disk" had no effect: no node that it selected wrote anything in that time
+  /faults/1: the fault "disk" had no effect: no node that it selected wrote anything in that time
   [1]
   $ down '"clock": {"nodes": 3, "rate": "9%"}'
-  /faults/1: the step "clock" had no effect: no node that it selected was up in that time
+  /faults/1: the fault "clock" had no effect: no node that it selected was up in that time
   [1]
   $ down '"pause": 3, "for": "1s"'
-  /faults/1: the step "pause" had no effect: no node that it selected was running
+  /faults/1: the fault "pause" had no effect: no node that it selected was running
   [1]
   $ steps '{"at": "1s", "crash": 3}' '"nemeses": [{"every": "1s", "from": "1s", "isolate": 3}]'
   /nemeses/0: the nemesis "isolate" never struck: each link that it selected led to or from a node that was down all the time
   [1]
   $ steps '{"at": "2s", "disk": {"nodes": 1, "hangs": true}, "for": "1s"}' '"workload": {"clients": 0}'
-  /faults/0: the step "disk" had no effect: no node that it selected wrote anything in that time
+  /faults/0: the fault "disk" had no effect: no node that it selected wrote anything in that time
   [1]
   $ steps '{"at": "1s", "clock": {"nodes": 1, "rate": "0%"}}'
-  /faults/0: the step "clock" had no effect: what it sets was so before
+  /faults/0: the fault "clock" had no effect: what it sets was so before
   [1]
   $ steps '{"at": "1s", "link": {"from": 1, "to": 2, "drop": "0%"}}'
-  /faults/0: the step "link" had no effect: what it sets was so before
+  /faults/0: the fault "link" had no effect: what it sets was so before
   [1]
   $ steps '{"at": "1s", "disk": {"nodes": 1, "fsync_errors": 0}}'
-  /faults/0: the step "disk" had no effect: what it sets was so before
+  /faults/0: the fault "disk" had no effect: what it sets was so before
   [1]
   $ run '"clocks": [{"nodes": 1, "rate": "0%"}]'
   /clocks/0: this changes no clock: a "rate" of 0% is the usual one, and there is no "offset"
@@ -111,7 +111,7 @@ The node is down for longer than by the first step alone; or it is not.
 
   $ steps '{"at": "1s", "crash": 1, "for": "1s"}, {"at": "1500ms", "crash": 1, "for": "1s"}'
   $ steps '{"at": "1s", "crash": 1, "for": "1s"}, {"at": "1500ms", "crash": 1, "for": "1ms"}'
-  /faults/1: the step "crash" had no effect: no node that it selected was up
+  /faults/1: the fault "crash" had no effect: no node that it selected was up
   [1]
 
 That the node refuses to start is an effect.
@@ -163,8 +163,8 @@ One seed may lack a nemesis, but not all.
   $ run '"workload": {"clients": 0}'
   $ propose='{"at": "2s", "propose": {"to": 1, "key": "k"}}'
   $ steps '{"at": "1s", "crash": "all"}, '"$propose"', {"at": "3s", "read": {"to": 2, "key": "k"}}'
-  /faults/1: no server answered the client of this step within the "duration"
-  /faults/2: no server answered the client of this step within the "duration"
+  /faults/1: no server answered the client of this fault within the "duration"
+  /faults/2: no server answered the client of this fault within the "duration"
   [1]
   $ steps '{"at": "1s", "crash": 1}, '"$propose"', {"at": "4999ms", "read": {"to": 2, "key": "k"}}'
   $ leases='"workload": {"operations": {"set": 1, "read_lease": 1}}'

@@ -17,10 +17,10 @@ they, or the code that runs, are not what they were.
 
   $ keep
   [1]
-  $ tail -n 1 out
-  Saved in: f/few-1.json
-  $ replay | pick 'STILL|identical|^To reproduce'
-  To reproduce it: raftsim replay f/few-1.json
+  $ pick ^Saved <out
+  Saved in f/few-1.json
+  $ replay | pick 'STILL|identical|^Repeat'
+  Repeat: raftsim replay f/few-1.json
   STILL FAILING in the same way (raftsim's built-in Raft)
   The run is identical to the recorded one, byte for byte.
   [1]

@@ -46,17 +46,17 @@ Two nemeses, each of which acts in any seed.
   mail_after_cut never
   $ good --no-checks --details | pick -o 'CHECKS WERE OFF|^history'
   CHECKS WERE OFF
-  $ unmet --seed 9 | pick -o '^/expect/[a-z_]*: expected|^FAILED.*|^To .*'
-  /expect/commits_at_least: expected
-  FAILED: an expectation was not met (raftsim's built-in Raft)
-  To reproduce it with the same input: raftsim run - --seed 9
-  To explain it with the same input: raftsim explain - --seed 9
+  $ unmet --seed 9 | pick -o '^commits_at_least|^FAILED.*|^(Repeat|Next).*'
+  commits_at_least
+  Repeat, with the same input: raftsim run - --seed 9
+  Next, with the same input: raftsim explain - --seed 9
+  FAILED: 1 of 2 expectations was missed (raftsim's built-in Raft)
   [1]
-  $ violated --details | pick '^(The last steps|FAILED|To )'
+  $ violated --details | pick '^(The last steps|FAILED|Repeat|Next)'
   The last steps before the failure:
+  Repeat, with the same input: raftsim run - --seed 1
+  Next, with the same input: raftsim explain - --seed 1
   FAILED: progress was violated (raftsim's built-in Raft)
-  To reproduce it with the same input: raftsim run - --seed 1
-  To explain it with the same input: raftsim explain - --seed 1
   [1]
 
 ## A run that is stopped at a limit is undecided
@@ -64,9 +64,9 @@ Two nemeses, each of which acts in any seed.
   $ good --max-steps 10 | pick UNDECIDED
   UNDECIDED: stopped by --max-steps (raftsim's built-in Raft)
   [1]
-  $ good --max-virtual-time 500ms | pick '^(UNDECIDED|To reproduce)'
+  $ good --max-virtual-time 500ms | pick '^(UNDECIDED|Repeat)'
+  Repeat, with the same input: raftsim run - --seed 1 --max-virtual-time 500ms
   UNDECIDED: stopped by --max-virtual-time (raftsim's built-in Raft)
-  To reproduce it with the same input: raftsim run - --seed 1 --max-virtual-time 500ms
   [1]
   $ good --max-virtual-time 500ms --json | members verdict
   "verdict":"time_limit"
@@ -206,8 +206,8 @@ is. On this kind of socket, each write is a message.
   $ harassed --without /nemeses/1,/nemeses/0 --details | counts
   0 of 2 nemeses
   0 crashes
-  $ harassed --without /nemeses/1 --max-steps 9 | pick '^To reproduce'
-  To reproduce it with the same input: raftsim run - --seed 4 --max-steps 9 --without /nemeses/1
+  $ harassed --without /nemeses/1 --max-steps 9 | pick ^Repeat
+  Repeat, with the same input: raftsim run - --seed 4 --max-steps 9 --without /nemeses/1
   [1]
   $ refused harassed --without /nemeses/2
   raftsim: --without /nemeses/2: standard input has 2 nemeses; the first is /nemeses/0
@@ -319,9 +319,9 @@ The signal comes when the trace has begun; twice, as from timeout(1).
   $ refused raftsim run good.json --seeds 1..2 --junit r.xml
   raftsim: --junit takes one seed for each scenario; for many seeds, use 'raftsim sweep --junit'
 
-## The violation is on the last screen, and only settings that apply are named
+## The violation is above the verdict, and only settings that apply are named
 
-  $ violated | tail -n 23 | pick -o '^(Progress \(paper, 5.6\) was violated|FAILED)'
+  $ violated | pick -o '^(Progress \(paper, 5.6\) was violated|FAILED)'
   Progress (paper, 5.6) was violated
   FAILED
   [1]

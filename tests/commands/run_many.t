@@ -145,12 +145,12 @@ Another scenario is counted for itself.
 
 What came from standard input cannot be read again by a command alone.
 
-  $ run - --seed 3 <unmet.json | sed -n 's/^To reproduce it with the same input: //p' >c
+  $ run - --seed 3 <unmet.json | sed -n 's/^Repeat, with the same input: //p' >c
   [1]
   $ sh c <unmet.json | pick ', seed'
   standard input, seed 3 (raftsim's built-in Raft)
   [1]
-  $ run - --seed 3 --failures f <unmet.json | sed -n 's/^To reproduce it: //p' >c
+  $ run - --seed 3 --failures f <unmet.json | sed -n 's/^Repeat: //p' >c
   [1]
   $ sh c | pick STILL
   STILL FAILING in the same way (raftsim's built-in Raft)
@@ -182,7 +182,7 @@ What came from standard input cannot be read again by a command alone.
   $ run -q good.json good.json 2>/dev/null
   2 of 2 scenarios as expected (raftsim's built-in Raft)
   $ run --quiet good.json unmet.json | pick -o '^FAILED.*|compared$'
-  FAILED: an expectation was not met (raftsim's built-in Raft)
+  FAILED: 1 of 2 expectations was missed (raftsim's built-in Raft)
   [1]
 
 ## It shows how far it is, on a terminal (all)

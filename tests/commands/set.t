@@ -115,7 +115,7 @@ The part of the scenario that a setting leads to, as a saved failure holds it.
   $ set -- --set 'faults=[{at:0s,crash:all,comment:it'\''s}]' --set raft.pre_vote=false
   $ raftsim run good.json "$@" --failures f --json | members hash >wanted
   [1]
-  $ raftsim run good.json "$@" | sed -n 's/^To reproduce it: //p' | tee command
+  $ raftsim run good.json "$@" | sed -n 's/^Repeat: //p' | tee command
   raftsim run good.json --seed 1 --set 'faults=[{at:0s,crash:all,comment:it'\''s}]' --set raft.pre_vote=false
   [1]
   $ sh -c "$(cat command) --json" | members hash | cmp - wanted
@@ -125,8 +125,8 @@ The part of the scenario that a setting leads to, as a saved failure holds it.
   $ raftsim sweep - --seeds 1..1 -f g -q --set nodes=3 --set expect.elections_at_least=9 <good.json |
   >   sed -n 's/^To reproduce the first failure: //p' >command
   [1]
-  $ sh command | pick 'expected at least'
-  /expect/elections_at_least: expected at least 9 elections, saw 1
+  $ sh command | pick MISSED
+  elections_at_least 9 1 MISSED
   [1]
   $ refused raftsim explain f/good-1.json --set nodes=5
   raftsim: f/good-1.json is a saved failure, which already holds the seed, what was left out and what was expected; leave --set out

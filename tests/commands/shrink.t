@@ -101,8 +101,8 @@ tick.so makes no snapshots.
   $ grep -c -e commits -e nemeses min.json
   0
   [1]
-  $ raftsim run min.json --node $tick | pick -o '^/expect.*saw 0'
-  /expect/snapshots_at_least: expected at least 1 snapshot, saw 0
+  $ raftsim run min.json --node $tick | pick -o '^snapshots_at_least.*MISSED'
+  snapshots_at_least 1 0 MISSED
   [1]
   $ raftsim run min.json | pick 'AS EXPECTED'
   AS EXPECTED (raftsim's built-in Raft)

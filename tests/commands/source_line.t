@@ -185,8 +185,11 @@ A vote that is cleared for a new term is none of these, nor is one that only a l
 
 Node 3 campaigns on, and shows each new term a step before its role.
 
-  $ raftsim explain --node threaded.py quiet.json 2>/dev/null | tr -s ' \n' ' ' | grep -o 'Node 3 campaigned\|3 never campaigned'
-  Node 3 campaigned
+  $ raftsim explain --node threaded.py quiet.json 2>/dev/null | table Timers | awk '{ print $1, ($3 > 0 ? $3 == "campaigns" ? $3 : "some" : "none") }'
+  node campaigns
+  1 none
+  2 none
+  3 some
 
 ## A stall shows the exception that a thread keeps catching (all)
 

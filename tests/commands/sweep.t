@@ -87,7 +87,7 @@
 The command that repeats the first failure does so.
 
   $ $(sed -n 's/^To reproduce.*: //p' out) | pick FAILED
-  FAILED: an expectation was not met (raftsim's built-in Raft)
+  FAILED: 1 of 2 expectations was missed (raftsim's built-in Raft)
   [1]
 
 Only more than was expected is a matter of size.
@@ -176,7 +176,7 @@ Deaths are alike, too.
   $ cat some.json | sweep - --seeds 14..14 >out
   [1]
   $ $(sed -n 's/^To reproduce.*: //p' out) | pick FAILED
-  FAILED: an expectation was not met (raftsim's built-in Raft)
+  FAILED: 1 of 2 expectations was missed (raftsim's built-in Raft)
   [1]
   $ mkdir s; cp good.json s/b.json; cp good.json s/a.json; sweep s --seeds 1..2
   s/a.json: 2 of 2 seeds as expected (1 to 2)

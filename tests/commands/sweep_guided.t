@@ -35,15 +35,15 @@ Seeds within a batch learn from those before them.
   $ repeat=$(first_guided j)
   $ saved=raftsim-failures/s-$(echo "$repeat" | sed 's/.*--seed \([0-9]*\).*/\1/').json
   $ $repeat | pick FAILED
-  FAILED: an expectation was not met (raftsim's built-in Raft)
+  FAILED: 1 of 2 expectations was missed (raftsim's built-in Raft)
   [1]
   $ raftsim replay $saved | pick identical
   The run is identical to the recorded one, byte for byte.
   [1]
-  $ raftsim explain $saved | sed '1d;$d' >a
+  $ raftsim explain $saved | sed '1d;$d; s/MISSED.*/MISSED/' >a
   [1]
-  $ ${repeat/ run / explain } | sed '1d;$d' >b; cmp a b && pick 'What was expected' <a
-  What was expected
+  $ ${repeat/ run / explain } | sed '1d;$d; s/MISSED.*/MISSED/' >b; cmp a b && pick -o MISSED <a
+  MISSED
 
 ## It goes on without a guide after a death (all)
 

@@ -62,7 +62,7 @@ time, because readers calculate with it.
   [1]
   $ junit some.json good.json --seeds 14..14 --stop-after 1 | pick -A 2 'name="good.json"'
   <testcase classname="raftsim.sweep" name="good.json" time="0">
-  <skipped message="no seed was run"/>
+  <skipped message="no seed was run">no seed was run</skipped>
   </testcase>
   [1]
   $ junit some.json --seeds 1..60 --json r | pick -o '\(and [0-9]+ more seeds\)"'
@@ -78,7 +78,7 @@ time, because readers calculate with it.
   $ junit --strict | pick '<(testsuite|testcase|failure) '
   <testsuite name="sweep" tests="1" failures="1" errors="0" skipped="0" time="0">
   <testcase classname="raftsim.sweep" name="idle.json" time="0">
-  <failure type="tested_nothing" message="a part of the scenario tested nothing, or not what it seems to (--strict)"> /faults/0 (every seed): the step &quot;resume&quot; had no effect: no node that it selected was paused
+  <failure type="tested_nothing" message="a part of the scenario tested nothing, or not what it seems to (--strict)"> /faults/0 (every seed): the fault &quot;resume&quot; had no effect: no node that it selected was paused
   [1]
   $ junit --json r | grep -c '<failure'
   0

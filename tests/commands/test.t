@@ -185,8 +185,8 @@ This Raft declares transfers, and refuses each.
   [1] UNSAFE: exactly_once.logged_without_request, in 8 runs
   saved raftsim-failures/churn-1.json
   shrunk raftsim-failures/shrunk/churn-1.json
-  explain raftsim explain raftsim-failures/shrunk/churn-1.json --node ../build/tests/variants/logged-twice.so
-  view raftsim view raftsim-failures/shrunk/churn-1.json --node ../build/tests/variants/logged-twice.so
+  explain raftsim explain raftsim-failures/churn-1.json --node ../build/tests/variants/logged-twice.so
+  view raftsim view raftsim-failures/churn-1.json --node ../build/tests/variants/logged-twice.so
   churn UNSAFE * runs: * with [1] (glob)
   FAILED: 1 cause in 8 runs
   $ eval "$(sed -n 's/^ *explain  //p' out)" | pick 'The rule$'
@@ -581,7 +581,7 @@ That finds a stall which does not repeat.
   index.html
   ::error title=exactly_once.logged_without_request
   ### raftsim test
-  FAILED: 1 cause in 2 runs; * topics not reached (--node *) (glob)
+  FAILED: 1 cause in 2 runs; 15 topics not reached
 
 ## --html replaces its own index, but not the user's
 

@@ -91,6 +91,7 @@ The node notes what has been printed when it is started for shrinking, whose fol
   Saved
   $ tail -n +$(($(wc -l <seen) + 1)) out
   1 shrunk file may depend on the nodes' random numbers; keep the saved one.
+  To shrink it further: raftsim shrink raftsim-failures/shrunk/churn-3.json --node my_node.py -o smaller.json
   Next: raftsim explain raftsim-failures/shrunk/churn-3.json --node my_node.py
   FAILED: 1 cause in 3 runs; * topics not reached (--node my_node.py) (glob)
 
@@ -116,10 +117,10 @@ The node notes what has been printed when it is started for shrinking, whose fol
   $ raftsim test --node ./logged-twice.so --runs 1 --json r.json >/dev/null
   [1]
   $ sed 's/"out_of_time":false/"out_of_time":true/' r.json >late.json
-  $ for report in r late; do raftsim merge $report.json | grep 'cut short'; done
-  Shrinking was cut short. To go on: raftsim shrink raftsim-failures/shrunk/churn-1.json --node ./logged-twice.so -o smaller.json
+  $ for report in r late; do raftsim merge $report.json | grep '^To shrink'; done
+  To shrink it further: raftsim shrink raftsim-failures/churn-1.json --node ./logged-twice.so -o smaller.json
   [1]
-  $ eval "$(raftsim merge late.json | sed -n 's/.*To go on: //p')" 2>/dev/null; ls smaller.json
+  $ eval "$(raftsim merge late.json | sed -n 's/^To shrink it further: //p')" 2>/dev/null; ls smaller.json
   smaller.json
 
 ## A report without --node comes with a warning, and the same exit code

@@ -5,7 +5,7 @@ Without -v, the verdict of `raftsim test` fits a terminal of 80 by 24.
 
 `fits ROWS` prints what exceeds that size. Only a command may be wider, because it must not be broken.
 
-  $ fits() { awk -v most=$1 'length > 80 && !/^ *(Next|Repeat): |To go on: / { print "too wide: " $0 } END { if (NR > most) print NR " lines" }'; }
+  $ fits() { awk -v most=$1 'length > 80 && !/^ *(Next|Repeat|To shrink it further): / { print "too wide: " $0 } END { if (NR > most) print NR " lines" }'; }
 
 `changed FILE CODE` prints a report after Python has changed it. `at` makes a place with three frames of nine lines.
 
@@ -77,13 +77,12 @@ It stays that short with many findings and long names, and its last line keeps t
   
   Repeat: raftsim run test/churn --seed 1 --node ./logged-twice.so --portable
   Saved in raftsim-failures/churn-1.json
-  To fail only on new causes, add --against OLD_BUILD or --baseline FILE.
   1 shrunk file may depend on the nodes' random numbers; keep the saved one.
-  Next: raftsim explain raftsim-failures/shrunk/churn-1.json --node ./logged-twice.so
+  Next: raftsim explain raftsim-failures/churn-1.json --node ./logged-twice.so
   FAILED: 1 cause in 1 run; * topics not reached (--node ./logged-twice.so) (glob)
   $ eval "$(sed -n 's/^Next: //p' out)" >/dev/null
 
-## The worst cause comes last, with as much source as fits (all)
+## The worst cause comes first, with as much source as fits (all)
 
   $ raftsim test --node ./logged-twice.so --runs 1 --no-shrink --json r.json >/dev/null
   [1]
@@ -94,18 +93,19 @@ It stays that short with many findings and long names, and its last line keeps t
   > first["diagnosis"] = dict(led_there=True, statement=dict(at(10), decision=at(100), reply=at(200)))' >two.json
   $ raftsim merge two.json >out
   [1]
-  $ sed 's/^ *>/at/' out | pick '^[A-Z]{6}|clue|^at |^Next'; sed -n '/^UNSAFE/,$p' out | fits 23
-  STALLS: No leader was elected in time
-  This is its clue.
+  $ sed 's/^ *>/at/' out | pick '^[A-Z]{6}|clue|^at |^Next'; sed -n '/^STALLS/,$p' out | fits 23
   UNSAFE: Entry 3 is in a log, but was not accepted there
   at 10 pass
   at 100 pass
+  STALLS: No leader was elected in time
+  This is its clue.
+  UNSAFE a.py:10 Entry 3 is in a log, but was not accepted there
+  STALLS churn-1.json No leader was elected in time
   Next: raftsim explain raftsim-failures/churn-1.json --node ./logged-twice.so
   FAILED: 2 causes in 1 run; * topics not reached (--node ./logged-twice.so) (glob)
   $ changed two.json 'findings[1].update(shrunk="s.json", shrinking=dict(steps_before=9, steps=5, out_of_time=True))
-  > findings[0].update(no_time_to_shrink=True)' | raftsim merge - >out; pick 'cut short' <out; sed -n '/^UNSAFE/,$p' out | fits 23
+  > findings[0].update(no_time_to_shrink=True)' | raftsim merge - >out; pick 'cut short' <out; sed -n '/^STALLS/,$p' out | fits 23
   Other causes: 1 shrunk into the subfolder shrunk/; shrinking 1 was cut short.
-  Shrinking was cut short. To go on: raftsim shrink raftsim-failures/churn-1.json --node ./logged-twice.so -o smaller.json
   $ raftsim merge -v two.json | pick -c 'called from'
   4
   [1]

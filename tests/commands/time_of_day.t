@@ -46,8 +46,8 @@ says so, and the time by its monotonic clock. With FRAGILE, it crashes if that g
   $ steps() { raftsim run "$1" --trace - | pick '^\[.*\] [1-3] '; }
   $ cmp <(steps plain.json) <(steps moved.json)
   $ raftsim run moved.json --strict --details | pick '^ */faults'
-  /faults/0: the step "clock" had no effect: this implementation does not have a time of day
-  /faults/1: the step "clock" had no effect: this implementation does not have a time of day
+  /faults/0: the fault "clock" had no effect: this implementation does not have a time of day
+  /faults/1: the fault "clock" had no effect: this implementation does not have a time of day
   [1]
 
 ## shrink keeps the sign, and says what happens (all)
@@ -63,9 +63,9 @@ says so, and the time by its monotonic clock. With FRAGILE, it crashes if that g
 ## A Raft that takes its timeouts from the time of day elects no leader (all)
 
   $ cp ../tests/python/threaded*.py .
-  $ run() { raftsim run recipes/time-of-day-set-back --node 'python3 threaded.py' | pick -o '^AS EXPECTED|/expect/[^:]*' | uniq; }
+  $ run() { raftsim run recipes/time-of-day-set-back --node 'python3 threaded.py' | pick -o '^AS EXPECTED|^[a-z_]+ .*MISSED' | uniq; }
   $ run
   AS EXPECTED
   $ sed -i 's/time[.]monotonic/time.time/' threaded_raft.py; run
-  /expect/during/0/elections_at_least
+  elections_at_least 1 0 MISSED
   [1]

@@ -127,6 +127,7 @@ builds the toy Raft in that way.
   $ unwrap <out | pick -o 'The majority stalls while a minority is faulty|with node . down and a majority working, [^(]*committed'
   The majority stalls while a minority is faulty
   with node 1 down and a majority working, node 2 leads, but no new command was committed
+  The majority stalls while a minority is faulty
   $ raftsim run raftsim-failures/shrunk/*.json --node ./toy.so --json | members check
   "check":"progress.minority_not_tolerated"
   "check":"progress.minority_not_tolerated"
@@ -191,9 +192,8 @@ The distant node comes to lead after the end, so its links heal. This Raft never
   $ scenario '"duration": "300ms", "workload": {"clients": 0}, "expect": {"despite_faults": true, "progress_within": "300ms"},
   >   "faults": [{"at": "0s", "expire_timer": 2}, {"at": "290ms", "expire_timer": 1},
   >     {"at": "100ms", "link": {"from": 1, "to": "rest", "both_ways": true, "delay": "20ms"}}]' >heals.json
-  $ raftsim explain heals.json --node "$python threaded.py" | unwrap | pick -o 'no node, link or disk had a fault|after 0.600000 s|a fault delay'
-  after 0.600000 s
-  no node, link or disk had a fault
+  $ raftsim explain heals.json --node "$python threaded.py" | unwrap | pick -o 'after 0.600 s|the fault of messages [^.]* ends|a fault delay'
+  after 0.600 s
 
 ## The end waits for a fault that waits for a leader (all)
 
@@ -242,8 +242,8 @@ The restart of all nodes finds the learner's disk corrupted. Before, each burst 
   $ for clients in 0 2; do raftsim run s.json --set workload.clients=$clients | tail -n 1; done
   AS EXPECTED (raftsim's built-in Raft)
   AS EXPECTED (raftsim's built-in Raft)
-  $ raftsim run s.json --set machine_version=8 | pick -o 'violated at [0-9.]*'
-  violated at 1.400000
+  $ raftsim run s.json --set machine_version=8 | pick -o 'violated in step [0-9]+, at [0-9.]* s' | sed 's/step [0-9]*/step N/'
+  violated in step N, at 1.400 s
   [1]
 
 The probe also asks a new leader during its pause after a refusal.
@@ -255,8 +255,8 @@ A cluster that is too slow without its first leader still fails.
 
   $ echo '{"nodes": 2, "duration": "3s", "workload": {"clients": 0}, "raft": {"election_timeout": "1s..2s"},
   >   "faults": [{"at": "0s", "expire_timer": 1}, {"at": "1s", "restart": 1}], "expect": {"progress_within": "400ms"}}' >s.json
-  $ raftsim run s.json | pick -o 'violated at [0-9.]*'
-  violated at 1.400000
+  $ raftsim run s.json | pick -o 'violated in step [0-9]+, at [0-9.]* s' | sed 's/step [0-9]*/step N/'
+  violated in step N, at 1.400 s
   [1]
 
 ## Without a wait for progress, nothing is demanded
@@ -304,8 +304,8 @@ Node 1 makes node 4 a voter while it is cut off. The next leader gives node 4 a 
   >   "workload": {"clients": 0}, "expect": {"despite_faults": true}, "faults": [
   >   {"at": "190ms", "cut": {"from": 1, "to": [2, 3, 4]}, "for": "254ms"}, {"at": "310ms", "add": 4, "optional": true},
   >   {"at": "440ms", "isolate": 3, "for": "194ms"}, {"at": "624ms", "cut": {"from": 2, "to": 1}}, {"at": "644ms", "crash": 2}]' >lost.json
-  $ raftsim run lost.json | pick -o 'despite_faults: not checked|^AS EXPECTED'
-  despite_faults: not checked
+  $ raftsim run lost.json | pick -o 'despite_faults not checked|^AS EXPECTED'
+  despite_faults not checked
   AS EXPECTED
 
 ## A new voter that only lacks that change has to vote (all)

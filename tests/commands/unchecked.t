@@ -7,21 +7,23 @@ What was asked for is evaluated, or the result names it. test_accounts.py draws 
 ## A pass lists each expectation, and says what progress_within has not limited
 
   $ scenario '"faults": [{"at": "300ms", "crash": [1, 2], "for": "600ms"}], "expect": {"progress_within": "1s", "elections_at_most": 9}' >s.json
-  $ raftsim run s.json | unwrap | pick -o 'elections_at_most 9: [0-9] elections?|the [0-9.]* s with faults do not count|AS EXPECTED.'
-  elections_at_most 9: * election* (glob)
-  the 0.600 s with faults do not count
+  $ raftsim run s.json | pick -o '^elections_at_most 9 [0-9] met|^progress_within 1 s|AS EXPECTED.'
+  elections_at_most 9 2 met
+  progress_within 1 s
   AS EXPECTED
+  $ raftsim run s.json --json | pick -o 'the [0-9.]* s with faults do not count'
+  the 0.600 s with faults do not count
 
 ## The time before a nemesis ends is not called time with faults
 
-  $ scenario '"nemeses": [{"every": "700ms", "pause": 1, "for": "1ms"}]' | raftsim run - | unwrap | pick -o 'with faults [a-z ]* count'
+  $ scenario '"nemeses": [{"every": "700ms", "pause": 1, "for": "1ms"}]' | raftsim run - --json | pick -o 'with faults [a-z ]* count'
   with faults or before the nemeses ended do not count
 
 ## An expectation that --portable drops is named, and fails --strict
 
   $ scenario '"expect": {"elections_at_most": 0}' >s.json
   $ raftsim run s.json --portable | pick -o 'elections_at_most.*|^AS.*checked'
-  elections_at_most: not checked, because --portable drops it
+  elections_at_most not checked
   AS EXPECTED; 1 expectation not checked
   $ raftsim run s.json --portable --strict | pick -o '^FAILED'
   FAILED
@@ -119,7 +121,7 @@ A run that breaks a rule and misses an expectation needs both waivers.
 
   $ both() { raftsim run s.json --node ./my.so --rules --set nodes=5 --set expect.leader_within=1ms "$@" | pick -o '^(ALLOWED|FAILED: [^,(]*[a-z])'; }
   $ both --allow majority_elects; both --allow expectation; both --allow majority_elects --allow expectation
-  FAILED: an expectation was not met
+  FAILED: an expectation was missed
   FAILED: the rule majority_elects was broken
   ALLOWED
 
@@ -203,7 +205,7 @@ So does a rise.
   > done | xargs
   FAILED FAILED FAILED ALLOWED ALLOWED ALLOWED
   $ raftsim run s.json --set expect.leader_within=1ms --node ./my.so --allow committed_on_quorum | pick '^FAILED'
-  FAILED: an expectation was not met, and that is not waived (--node ./my.so)
+  FAILED: an expectation was missed, and that is not waived (--node ./my.so)
   [1]
   $ raftsim sweep s.json --seeds 1..1 --set expect.leader_within=1ms --node ./my.so --allow committed_on_quorum 2>&1 | pick -o 'seed 1: [^:]*'
   seed 1: /expect/leader_within
@@ -214,8 +216,8 @@ So does a rise.
   $ echo '{"nodes": 3, "duration": "3s", "workload": {"clients": 0}, "expect": {"progress_within": "400ms"},
   >   "faults": [{"at": "0s", "expire_timer": 1}, {"at": "1s", "expire_timer": 2}]}' >s.json
   $ build 's/is_majority(raft, copies)/raft->term < 2 \&\& &/'
-  $ raftsim run s.json --node ./my.so | pick -o 'violated at [0-9.]*'
-  violated at 1.400000
+  $ raftsim run s.json --node ./my.so | pick -o 'violated in step [0-9]+, at [0-9.]* s' | sed 's/step [0-9]*/step N/'
+  violated in step N, at 1.400 s
   [1]
 
 ## Many seeds, -q and JUnit also name what was not checked
@@ -264,10 +266,10 @@ So does a rise.
   $ build ''
   $ scenario '"expect": {"terms_at_most": 9, "during": [{"from": "1ms", "elections_at_most": 0}, {"from": "2ms", "commits_at_least": 1}]},
   >   "other_rafts": {"set": ["expect.during.0=null", "expect.terms_at_most=null"]}' >s.json
-  $ raftsim run s.json --node ./my.so --set expect.terms_at_most=8 | pick -o '^[a-z0-9/_]+_at_[a-z]+[ 0-9]*:( not checked)?'
-  terms_at_most 8:
-  commits_at_least 1:
-  during/0/elections_at_most: not checked
+  $ raftsim run s.json --node ./my.so --set expect.terms_at_most=8 | pick '_at_(least|most) '
+  terms_at_most 8 1 met
+  during.0.elections_at_most not checked
+  commits_at_least 1 63 met
 
 ## A broken rule about availability does not hide one about safety in the same step
 

@@ -84,8 +84,8 @@ A client gives these away only after hundreds of seeds, if at all.
 
 ## A broken contract can be explained
 
-  $ raftsim-witness-reads run $swarm --seed 4 | pick '^To explain'
-  To explain it: raftsim-witness-reads explain ../scenarios/swarm.json --seed 4
+  $ raftsim-witness-reads run $swarm --seed 4 | pick ^Next
+  Next: raftsim-witness-reads explain ../scenarios/swarm.json --seed 4
   [3]
 
 ## The explanation names the rule that is broken, and the step

@@ -30,6 +30,11 @@ unwrap() {
     echo
 }
 
+# table TITLE: prints the rows of each table whose title begins so, with their headings.
+table() {
+    awk -v title="$1" '$0 ~ "^ *" title { is_in = 1; next } /^ *$/ { is_in = 0 } is_in' | pick .
+}
+
 # Removes the implementation from the end of a verdict, where it has a path of this machine.
 unnamed() {
     sed 's/ (--node .*)$//'
@@ -120,7 +125,7 @@ has_worked() { # PID
 
 # Removes the lines about progress, which appear only on a slow machine.
 without_progress() {
-    sed '\|/s, |d'
+    sed '\|/s, |d; /^raftsim: still running: /d'
 }
 
 # Leaves a case out under sanitizers. They need more address space than a limit would

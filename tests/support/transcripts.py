@@ -52,7 +52,9 @@ COMMAND = (b"  $ ", b"  > ")
 END_MARKER = [b"  $ echo finished\n", b"  finished\n"]
 UNEXPECTED = b"  UNEXPECTED: "  # see helpers.sh
 EXIT_CODE = re.compile(rb"  \[\d+\]$")
-PROGRESS = re.compile(rb"  raftsim: .* runs?, [\d.]+/s, \d+ failed(, \d+ to compare)?$")
+PROGRESS = re.compile(
+    rb"  raftsim: (.* runs?, [\d.]+/s, \d+ failed(, \d+ to compare)?|still running: .*)$"
+)
 PYTHON_OF_KIT = (3, 11)  # the oldest that the Python kit supports
 # This limit is for a case that hangs. Under sanitizers, a case can need four minutes of
 # processor time, and it shares the processors with several others.

@@ -272,7 +272,7 @@ class Causes(unittest.TestCase):
 
     def test_a_stall_shows_what_was_missing(self):
         self.open("no-majority")
-        self.assertIn("no majority of the voters", self.texts(".card .way")[0])
+        self.assertIn("crashes", self.texts(".card .table")[0])
         self.open("stall")
         self.assertIn("rejection", self.texts(".card .traffic")[0])
 
@@ -282,21 +282,20 @@ class Causes(unittest.TestCase):
         self.assertEqual(
             list(links), ["1 \u2192 2", "2 \u2192 1", "1 \u2192 3", "3 \u2192 1"]
         )
-        _, way = self.texts(".card .way")
-        self.assertRegex(way, r"Node 2 accepted none and rejected \d+")
-        self.assertNotIn(way, self.texts("#narrative p"))
+        _, messages = self.texts(".card .table")
+        self.assertRegex(messages, r"2 -> 1 +\d+ .* append_response")
+        self.assertNotIn(messages, self.texts("#narrative .table"))
         self.page.press("v")
-        self.assertIn(way, self.texts("#narrative p"))
+        self.assertIn(messages, self.texts("#narrative .table"))
 
     def test_a_stall_has_all_parts_of_its_report(self):
         self.open("stall")
         self.page.press("v")
-        faults, counts, messages, steps = self.texts("#narrative .sentences")
-        self.assertIn("no node, link or disk had a fault", faults)
-        self.assertRegex(self.texts("#narrative .table")[0], r"1 +leader")
-        self.assertIn("Node 2 accepted none", counts)
-        self.assertRegex(messages, r"2 -> 1, \d+ times: append_response")
-        self.assertIn("node 2 restarts", steps)
+        events, nodes, inputs, messages = self.texts("#narrative .table")
+        self.assertIn("node 2 restarts", events)
+        self.assertRegex(nodes, r"1 +leader")
+        self.assertRegex(inputs, r"node +timers")
+        self.assertRegex(messages, r"2 -> 1 +\d+ .* append_response")
 
     def test_the_messages_of_a_long_stall_are_only_counted(self):
         self.open("long-stall")

@@ -126,7 +126,7 @@ class Pages(unittest.TestCase):
     def test_it_opens_with_what_went_wrong_and_loads_nothing(self):
         self.open()
         self.assertIn("Expected at least 5 commits", self.text("#sentence"))
-        self.assertIn("no majority", self.text("#cards"))
+        self.assertIn("node 2 crashes", self.text("#cards"))
         self.assertEqual(self.page.faults(), [])
         strangers = [url for url in self.page.requests()
                      if not url.startswith(("file:", "data:", "about:"))]

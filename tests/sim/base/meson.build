@@ -1,4 +1,5 @@
 units += {'sim_base': files(
+  'test_grid.c',
   'test_bisect.c',
   'test_columns.c',
   'test_event_queue.c',

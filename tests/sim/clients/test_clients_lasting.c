@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/clients/misread.h"
+#include "sim/clients/script.h"
 #include "sim/clients/service.h"
 #include "sim/history/linearizability.h"
 #include "tests/sim/clients/clients_harness.h"
@@ -54,7 +55,8 @@ static struct call send_write(enum sim_write_way way)
 {
     const struct sim_client_order request = {.operation = SIM_OPERATION_SET,
                                              .key = "k"};
-    sim_clients_submit(clients, ++now_us, &request, way, &action);
+    sim_clients_submit(clients, ++now_us, &request,
+                       (struct sim_script_manner){.way = way}, &action);
     struct call call = {.tag = action.tag};
     memcpy(call.value, command_of(&action).value,
            command_of(&action).value_size);

@@ -384,7 +384,7 @@ Test(faults, a_step_that_waits_in_vain_says_for_what_and_since_when)
          "/faults/1",
          {"it has been waiting since 1.",
           " s for {\"configured\": 1, \"joint\": true}",
-          " s, while a previous step still blocked the script"}},
+          " s, while an earlier fault still blocked the script"}},
         {DURING("{'at': '1s', 'remove': 3}, {'when': {'term_reached': 1000,"
                 " 'node': 2}, 'crash': 3}"),
          "/faults/1",

@@ -741,13 +741,14 @@ Test(operator, a_step_whose_wish_is_refused_for_good_fails_the_run)
         const char *step, *text;
     } cases[] = {
         {"'add': 3",
-         "the step \"add\" was not completed: \"add 3 as voter\" is "
+         "the fault \"add\" was not completed: \"add 3 as voter\" is "
          "rejected permanently: 3 " WITNESS_FOR_EVER},
         {"'demote': 4",
-         "the step \"demote\" was not completed: \"demote 4\" is "
+         "the fault \"demote\" was not completed: \"demote 4\" is "
          "rejected permanently: 4 " WITNESS_FOR_EVER},
         {"'add': 1, 'as': 'witness'",
-         "the step \"add\" was not completed: \"add 1 as witness\" is rejected "
+         "the fault \"add\" was not completed: \"add 1 as witness\" is "
+         "rejected "
          "permanently: 1 is a full member; remove it before adding it as a "
          "witness"},
         {"'add': 3, 'as': 'witness'", NULL},

@@ -80,27 +80,13 @@ static void expect_lines(const struct sim_why_story *story,
     }
 }
 
-static void expect_text(const struct sim_simulation *simulation,
-                        const struct diagnosis_case *expected, bool is_violated)
-{
-    char text[SIM_OBSTACLE_SIZE];
-    sim_simulation_tell_obstacle(
-        simulation, is_violated ? SIM_OBSTACLE_TO_PROGRESS : 0, text);
-    for (size_t i = 0; i < MAX_LINES && expected->says[i] != NULL; i++) {
-        cr_expect(has_words(text, expected->says[i]), "%s: no '%s' in '%s'",
-                  expected->body, expected->says[i], text);
-    }
-    cr_expect(expected->never == NULL || !has_words(text, expected->never),
-              "%s: '%s' in '%s'", expected->body, expected->never, text);
-}
-
 static void expect_case(const struct diagnosis_case *expected)
 {
     char text[2048];
     int size = snprintf(text, sizeof text, "{'description': 'For a test.', %s}",
                         expected->body);
     cr_assert(size > 0 && (size_t)size < sizeof text);
-    cr_assert_not_null(expected->says[0], "%s", expected->body);
+    cr_assert_not_null(expected->lines[0], "%s", expected->body);
     for (unsigned seed = 1; seed <= effort(SEEDS); seed++) {
         struct sim_scenario *scenario = harness_parse(text, seed);
         struct sim_simulation *simulation =
@@ -110,8 +96,6 @@ static void expect_case(const struct diagnosis_case *expected)
                           sim_simulation_tell_missed(simulation, 24, &story);
         cr_assert(has_failed || seed > 1, "%s", expected->body);
         if (seed == 1) {
-            expect_text(simulation, expected,
-                        sim_simulation_result(simulation)->violated);
             expect_lines(&story, expected);
         }
         cr_expect(story.rule == NULL || story.has_breach ||

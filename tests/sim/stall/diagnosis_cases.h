@@ -1,6 +1,6 @@
-/* Table-driven tests for the report on runs that stall or miss an expectation.
- * A case has a scenario, and the text that must be printed. A symptom is what
- * was missed, such as a commit or a leader. */
+/* Table-driven tests for the steps that explain a stall or a missed
+ * expectation. A case has a scenario, and the lines that it must give. A
+ * symptom is what was missed, such as a commit or a leader. */
 #ifndef TESTS_DIAGNOSIS_CASES_H
 #define TESTS_DIAGNOSIS_CASES_H
 
@@ -12,10 +12,8 @@ struct diagnosis_case {
     const char *body; /* the scenario's JSON members, with ' for " */
     const struct sim_node_type *type; /* NULL for the built-in Raft */
 
-    /* What seed 1 must print; '#' stands for a number: */
-    const char *says[MAX_LINES];  /* parts of the text on the first symptom */
-    const char *never;            /* what that text must not have, or NULL */
-    const char *lines[MAX_LINES]; /* parts of its timeline's lines, in order */
+    /* Parts of the lines that seed 1 must give, in order. '#' is any number. */
+    const char *lines[MAX_LINES];
 };
 
 /* Reports mismatches as test failures. It also runs other seeds, and requires

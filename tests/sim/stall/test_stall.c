@@ -8,13 +8,11 @@
 
 #include "sim/base/text.h"
 #include "sim/clients/waits.h"
-#include "sim/explain/stall_report.h"
 #include "sim/record/queries.h"
 #include "sim/record/timeline.h"
 #include "sim/run/internal.h"
 #include "sim/scenario/scenario.h"
 #include "sim/simulation.h"
-#include "sim/stall/rounds.h"
 #include "sim/stall/stall.h"
 #include "tests/sim/stall/diagnosis_cases.h"
 #include "tests/support/effort.h"
@@ -110,8 +108,8 @@ static bool commits_new_entry(const struct sim_recorder *rec,
     return false;
 }
 
-/* Asserts that nothing new is committed while the report says that no majority
- * works. Returns whether it says so. */
+/* Asserts that nothing new is committed while the run's timeline says that no
+ * majority works. Returns whether it says so. */
 static bool check_report(struct sim_simulation *simulation, uint32_t number,
                          unsigned seed)
 {
@@ -122,7 +120,6 @@ static bool check_report(struct sim_simulation *simulation, uint32_t number,
     bool has_text = sim_simulation_tell_obstacle(simulation, number, text);
     cr_assert(has_text || symptom.kind == SIM_SYMPTOM_NONE, "seed %u: %u", seed,
               number);
-    cr_assert(!has_text || text[strlen(text) - 1] == '.', "%s", text);
 
     struct sim_interval time = symptom.time;
     if (symptom.wait != NULL) {
@@ -133,8 +130,7 @@ static bool check_report(struct sim_simulation *simulation, uint32_t number,
         sim_timeline_extent(&rec->timeline, time, SIM_NONE,
                             SIM_STATE_NO_MAJORITY)
             .longest;
-    bool claims = strstr(text, "no majority of the voters") != NULL;
-    cr_assert(!claims || sim_length_us(lack) > 0, "seed %u: %s", seed, text);
+    bool claims = sim_length_us(lack) > 0;
     cr_assert_not(claims && commits_new_entry(rec, lack), "seed %u: %s", seed,
                   text);
     cr_assert(claims || symptom.wait == NULL ||
@@ -248,32 +244,6 @@ static void describe_first_obstacle(const char *text,
     sim_scenario_free(scenario);
 }
 
-Test(stall, nothing_is_concluded_from_kinds_that_are_not_classified)
-{
-    static const struct {
-        const char *rest, *expected, *forbidden;
-    } cases[] = {
-        {"'faults': [{'at': '1s', 'crash': 'leader'}], 'expect': "
-         "{'elections_at_most': 1}",
-         "won 2 elections", "asked no node"},
-        {"'faults': [{'at': '1s', 'disk': {'nodes': 'followers', 'fsync': "
-         "'5s'}}], 'raft': {'check_quorum': false}, 'expect': {'during': "
-         "[{'from': '1100ms', 'commits_at_least': 9}]}",
-         "no entry was committed", "acknowledgement"},
-    };
-    struct sim_node_type type = sim_raft_node_type;
-    type.classify = NULL;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        char text[400];
-        char words[SIM_OBSTACLE_SIZE];
-        snprintf(text, sizeof text,
-                 "{'description': 'd', 'duration': '2s', %s}", cases[i].rest);
-        describe_first_obstacle(text, &type, 1, words);
-        cr_expect_not_null(strstr(words, cases[i].expected), "%s", words);
-        cr_expect_null(strstr(words, cases[i].forbidden), "%s", words);
-    }
-}
-
 /* All disks lose entries, and the next election violates a property. */
 Test(stall, a_leader_elected_in_the_last_step_leads_at_the_end)
 {
@@ -285,7 +255,8 @@ Test(stall, a_leader_elected_in_the_last_step_leads_at_the_end)
         " {'after': '1ms', 'restart': 'all'},"
         " {'after': '0s', 'expire_timer': 2}], 'expect': {'leader': 3}}",
         &sim_raft_node_type, 1, words);
-    cr_expect_not_null(strstr(words, "Node 2 has led term 2"), "%s", words);
+    cr_expect_not_null(strstr(words, "node 2 becomes leader of term 2"), "%s",
+                       words);
 }
 
 Test(stall, leaders_that_nothing_shows_are_not_said_to_be_missing)
@@ -299,22 +270,9 @@ Test(stall, leaders_that_nothing_shows_are_not_said_to_be_missing)
         "{'description': 'd', 'duration': '1s', 'expect': "
         "{'reads_at_least': 999, 'progress_within': 'never'}}",
         &type, 1, words);
-    cr_expect_not_null(strstr(words, "and answered"), "%s", words);
-    cr_expect_null(strstr(words, "o node led"), "%s", words);
-}
-
-/* This happens in a run that its first step stops. */
-Test(stall, no_election_is_missed_in_no_time)
-{
-    struct sim_scenario *scenario =
-        harness_parse("{'description': 'd', 'duration': '1s'}", 1);
-    struct sim_simulation *simulation = run_to_end(scenario, 1, true);
-    struct sim_symptom symptom = {.kind = SIM_SYMPTOM_FEW_ELECTIONS};
-    char text[SIM_OBSTACLE_SIZE];
-    sim_stall_tell(&simulation->observer, &symptom, text, sizeof text);
-    cr_expect_null(strstr(text, "never campaigned"), "%s", text);
-    sim_simulation_free(simulation);
-    sim_scenario_free(scenario);
+    cr_expect_not_null(strstr(words, "reads done"), "%s", words);
+    cr_expect_null(strstr(words, "follower"), "%s", words);
+    cr_expect_null(strstr(words, "campaigns"), "%s", words);
 }
 
 Test(stall, a_state_machine_that_takes_time_is_named)
@@ -327,7 +285,6 @@ Test(stall, a_state_machine_that_takes_time_is_named)
         "{'at': '1s', 'crash': 2}], 'expect': {'during': ["
         "{'from': '1100ms', 'until': '2s', 'commits_at_least': 5}]}}",
         &sim_raft_node_type, 1, words);
-    cr_expect(strstr(words, "3 waited for its state machine"), "%s", words);
-    cr_expect(strstr(words, "host of node 3 was late by up to 2.0"), "%s",
+    cr_expect(strstr(words, "node 3 begins a slow load of a snapshot"), "%s",
               words);
 }

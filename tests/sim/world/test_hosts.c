@@ -363,9 +363,8 @@ Test(hosts, a_violation_names_the_disk_that_broke_its_promise)
     cr_assert_eq(result.verdict, SIM_VERDICT_UNEXPECTED);
     cr_expect_eq(result.violation.property, SIM_LEADER_COMPLETENESS);
     cr_expect(strstr(result.violation.text,
-                     "the disks of 3 nodes lost writes that they had "
-                     "reported as durable (node 3 at 1.000000 s: entries ") !=
-                  NULL,
+                     "the disks of nodes 1, 2, 3 lost writes that they had "
+                     "reported as durable, which Raft need not") != NULL,
               "%s", result.violation.text);
 }
 

@@ -48,6 +48,7 @@ struct test_shrinking {
     uint64_t steps_before, steps; /* Before and after; 0 without a result. */
     bool is_out_of_time; /* Whether a limit or an interrupt cut it short. */
     bool needs_timing;   /* Whether the nodes' random numbers may matter. */
+    bool has_same_cause; /* The shrunk scenario is known to show that defect. */
 };
 
 /* All that repeats a failed run without another file. It owns its texts. */

@@ -43,6 +43,7 @@ const struct field test_shrinking_fields[] = {
     {"steps", FIELD_NUMBER, SHRINKING_AT(steps)},
     {"out_of_time", FIELD_FLAG, SHRINKING_AT(is_out_of_time)},
     {"needs_timing", FIELD_FLAG, SHRINKING_AT(needs_timing), FIELD_IF_SET},
+    {"same_cause", FIELD_FLAG, SHRINKING_AT(has_same_cause), FIELD_IF_SET},
     {0},
 };
 

@@ -259,10 +259,6 @@ static void take_diagnosis(struct finding *finding)
     if (finding->result == TEST_DEVIATES) {
         keep_only_rule(example);
     }
-    if (diagnosis->clue != NULL) {
-        failed_run_set(&example->text,
-                       sim_format("%s %s", example->text, diagnosis->clue));
-    }
     if (example->rule == NULL && diagnosis->rule != NULL &&
         diagnosis->led_there) {
         example->rule = sim_strdup(diagnosis->rule);

@@ -10,6 +10,7 @@
 #include "tools/command/cli/examples.h"
 #include "tools/command/cli/file_kind.h"
 #include "tools/command/cli/shipped.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/cli/text_file.h"
 
@@ -23,7 +24,26 @@
 
 const char *input_name(const char *path)
 {
-    return strcmp(path, "-") == 0 ? "standard input" : path;
+    /* Callers keep the result as long as the path, so these are never freed. */
+    static struct strvec plain_names;
+    if (strcmp(path, "-") == 0) {
+        return "standard input";
+    }
+
+    char *name = sim_strdup(path);
+    terminal_make_plain(name, TERMINAL_ONE_LINE);
+    if (strcmp(name, path) == 0) {
+        free(name);
+        return path;
+    }
+    for (size_t i = 0; i < plain_names.count; i++) {
+        if (strcmp(plain_names.items[i], name) == 0) {
+            free(name);
+            return plain_names.items[i];
+        }
+    }
+    strvec_take(&plain_names, name);
+    return name;
 }
 
 /* Returns an earlier problem with the same long message as the one at `index`,

@@ -53,7 +53,8 @@ char *input_read_any(const char *path, size_t *size);
 /* Parses the JSON `text` of `path`. Returns NULL after printing its mistake. */
 cJSON *input_tree(const char *path, const char *text, size_t size);
 
-/* Returns the name for messages: the path, or "standard input". */
+/* Returns the name for messages: the path, or "standard input". It has '?' in
+ * place of what would steer a terminal or a CI runner. */
 const char *input_name(const char *path);
 
 /* Returns whether both paths lead to one regular file. */

@@ -8,6 +8,7 @@
 
 #define AFTER_US 1000000u
 #define EVERY_US 200000u
+#define FIRST_LINE_AFTER_US 3000000u
 
 /* Columns of the bar itself. */
 #define BAR_WIDTH 20u
@@ -21,16 +22,25 @@ void progress_bar_start(struct progress_bar *bar)
     bar->next_us = bar->started_us + AFTER_US;
 }
 
+void progress_bar_start_with_lines(struct progress_bar *bar)
+{
+    progress_bar_start(bar);
+    if (!bar->wanted) {
+        bar->has_lines = true;
+        bar->next_us = bar->started_us + FIRST_LINE_AFTER_US;
+    }
+}
+
 bool progress_bar_due(const struct progress_bar *bar)
 {
-    return bar->wanted && wall_clock_us() >= bar->next_us;
+    return (bar->wanted || bar->has_lines) && wall_clock_us() >= bar->next_us;
 }
 
 static void make_bar(char bar[BAR_WIDTH + 1], uint64_t done, uint64_t all)
 {
     uint64_t filled = done >= all ? BAR_WIDTH : done * BAR_WIDTH / all;
     for (uint64_t i = 0; i < BAR_WIDTH; i++) {
-        bar[i] = i < filled ? '=' : i == filled ? '>' : ' ';
+        bar[i] = (char)(i < filled ? '=' : i == filled ? '>' : ' ');
     }
     bar[BAR_WIDTH] = '\0';
 }
@@ -68,6 +78,12 @@ void progress_bar_draw(struct progress_bar *bar, uint64_t done, uint64_t all,
                        const char *text)
 {
     uint64_t now_us = wall_clock_us();
+    if (bar->has_lines) {
+        fprintf(stderr, "raftsim: still running: %s\n", text);
+        bar->next_us = now_us + (now_us - bar->started_us);
+        return;
+    }
+
     struct progress_line line =
         progress_bar_line(now_us - bar->started_us, done, all, text);
     progress_bar_clear(bar);

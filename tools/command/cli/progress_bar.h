@@ -13,12 +13,17 @@
 #include "sim/base/text.h"
 
 struct progress_bar {
-    bool wanted; /* stderr is a terminal */
+    bool wanted;    /* stderr is a terminal */
+    bool has_lines; /* Where it is not, lines take the place of the bar. */
     bool shown;
     uint64_t started_us, next_us; /* by the wall clock */
 };
 
 void progress_bar_start(struct progress_bar *bar);
+
+/* Does the same. If stderr is a log, the bar's text becomes a line in it after
+ * a few seconds, and then at growing intervals. */
+void progress_bar_start_with_lines(struct progress_bar *bar);
 
 /* Whether it is time to draw it again: for who would rather not make the text
  * in vain. */

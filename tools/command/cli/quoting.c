@@ -1,5 +1,7 @@
 #include "tools/command/cli/quoting.h"
+#include "tools/command/cli/terminal.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 /* Nothing in these means anything to a shell. */
@@ -7,11 +9,37 @@ static const char plain[] = "abcdefghijklmnopqrstuvwxyz"
                             "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
                             "0123456789_-./:,+@%=";
 
+static bool is_safe_to_print(const char *word)
+{
+    /* The word follows a command, and so does not begin a line. */
+    char *copy = sim_format("x%s", word);
+    terminal_make_plain(copy, TERMINAL_ONE_LINE);
+    bool is_safe = strcmp(copy + 1, word) == 0;
+    free(copy);
+    return is_safe;
+}
+
+/* Writes $'a\012b', which a shell reads as the word although it is plain text.
+ */
+static void add_escaped(struct sim_text *text, const char *word)
+{
+    sim_text_put(text, "$'");
+    for (const char *at = word; *at != '\0'; at++) {
+        bool is_plain = *at == ' ' || strchr(plain, *at) != NULL;
+        sim_text_add(text, is_plain ? "%c" : "\\%03o", (unsigned char)*at);
+    }
+    sim_text_put(text, "'");
+}
+
 /* Appends a word for a shell, in single quotes if it needs them. */
 static void add_quoted(struct sim_text *text, const char *word)
 {
     if (word[0] != '\0' && word[strspn(word, plain)] == '\0') {
         sim_text_put(text, word);
+        return;
+    }
+    if (!is_safe_to_print(word)) {
+        add_escaped(text, word);
         return;
     }
     sim_text_put(text, "'");

@@ -94,8 +94,8 @@ struct diagnosis {
     const char *rule, *headline;
     /* Whether the step caused the failure, and did not only break a rule. */
     bool led_there;
-    /* If progress stopped: sentences on what the nodes did, and the request
-     * that keeps failing, such as "append_request rejected". Each may be NULL.
+    /* If progress stopped: its tables as text, and the request that keeps
+     * failing, such as "append_request rejected". Each may be NULL.
      */
     const char *clue, *exchange;
     /* The kind of message that the guilty step has handled, or NULL. */
@@ -141,6 +141,9 @@ bool diagnosis_traces_adapter(const char *node,
 
 /* Takes over what a repeat of the run has shown about static variables. */
 void diagnosis_copy_shared(struct diagnosis *to, const struct diagnosis *from);
+
+/* Returns whether its hint says that a source is newer than its build. */
+bool diagnosis_warns_of_edit(const struct diagnosis *diagnosis);
 
 /* Reads the member "diagnosis" of a JSON report. It skips invalid parts. */
 struct diagnosis diagnosis_read(const struct cJSON *object);

@@ -290,6 +290,7 @@ static void read_head(struct sim_json *json, struct artifact *artifact)
     read_number(json, top, "max_steps", &artifact->max_steps);
     read_number(json, top, "max_time_us", &artifact->max_time_us);
     read_number(json, top, "steps", &artifact->steps);
+    read_number(json, top, "time_us", &artifact->time_us);
     if (hash != NULL && sim_json_string(hash) != NULL) {
         artifact->hash = strtoull(sim_json_string(hash), NULL, 16);
     }

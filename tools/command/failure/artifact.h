@@ -66,6 +66,7 @@ struct artifact {
     uint64_t max_time_us;       /* Limit on virtual time, or 0 for none. */
     uint64_t hash;              /* Hash of all steps of the run. */
     uint64_t steps;             /* Number of inputs that its nodes handled. */
+    uint64_t time_us;           /* Virtual time at its end, or 0 if unknown. */
     struct input_text expanded; /* Scenario text, with its choices made. */
     struct sim_scenario *scenario;
     struct sim_recording *recording; /* Random decisions, or NULL. */

@@ -160,6 +160,8 @@ char *artifact_path(const char *directory, const char *file,
             sim_text_add(&path, "-%u", nth);
         }
         sim_text_put(&path, ".json");
+        /* Many reports print this name. */
+        terminal_make_plain(path.bytes + strlen(directory), TERMINAL_ONE_LINE);
         if (may_replace(path.bytes, file, text, seed, what)) {
             return path.bytes;
         }

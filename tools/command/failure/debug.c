@@ -256,7 +256,8 @@ static enum exit_code run_and_report(struct subject *subject)
     subject->runner.simulation.explain = false;
     subject->runner.reports_death = true;
     if (is_saved(subject)) {
-        replay_run(&subject->artifact, &subject->runner, &outcome, &replay);
+        replay_run(&subject->artifact, &subject->runner, NULL, &outcome,
+                   &replay);
     } else {
         runner_run(subject->scenario, &subject->runner, NULL, &outcome);
         failure_of(&replay.failure, &outcome.result, false);

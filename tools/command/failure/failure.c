@@ -4,6 +4,7 @@
 
 #include "sim/base/remarks.h"
 #include "sim/check/checker.h"
+#include "sim/expect/listing.h"
 #include "sim/rules/rules.h"
 #include "tools/command/program/program.h"
 #include "tools/crashes/error_line.h"
@@ -175,7 +176,7 @@ const char *failure_check_name(const struct failure *failure)
 
 bool failure_is_own_miss(const char *pointer)
 {
-    return strncmp(pointer, "/expect/", strlen("/expect/")) == 0 &&
+    return sim_is_expectation(pointer) &&
            strcmp(pointer, "/expect/violation") != 0 &&
            strcmp(pointer, "/expect/keeps_rules") != 0;
 }
@@ -281,7 +282,8 @@ const char *failure_unshrinkable(const struct failure *failure,
         return "cannot shrink this failure, because a step of the scenario "
                "that never happened cannot be told from one that was left out";
     }
-    if (!has_control && misses(failure, DEMAND_OTHER)) {
+    if (!has_control &&
+        (misses(failure, DEMAND_OTHER) || misses(failure, DEMAND_REQUEST))) {
         return "cannot shrink this failure, because any run that does less "
                "also misses the expectation; name an implementation that "
                "meets it with --control";

@@ -68,6 +68,7 @@ enum failure_demand {
     DEMAND_STEP,        /* A scripted action of the scenario must happen. */
     DEMAND_RULES,       /* No rule of Raft may be broken. */
     DEMAND_UPPER_BOUND, /* A maximum, such as "terms_at_most". */
+    DEMAND_REQUEST,     /* The result of a scripted write or read. */
     DEMAND_OTHER,       /* Any other key of "expect". */
 };
 
@@ -78,7 +79,8 @@ struct failure_expectation {
     uint32_t window; /* Index in /expect/during, or FAILURE_WHOLE_RUN. */
     char key[32];    /* Its key, such as "log"; "" for DEMAND_STEP. */
     /* The rest of its JSON pointer after `key`, such as "/0". For DEMAND_STEP,
-     * the whole pointer of the action, such as "/faults/2". */
+     * the whole pointer of the action, such as "/faults/2". For
+     * DEMAND_REQUEST, what follows that: "/read/expect_value". */
     char within[32];
 };
 

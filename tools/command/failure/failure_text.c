@@ -6,6 +6,7 @@
 
 #include "sim/check/checker.h"
 #include "sim/check/checks.h"
+#include "sim/expect/listing.h"
 #include "sim/scenario/keys.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/failure.h"
@@ -35,6 +36,7 @@ static const char *const death_prefixes[] = {
 };
 
 #define EXPECT "/expect/"
+#define FAULTS "/faults/"
 #define DURING EXPECT "during/"
 
 static bool begins_with(const char *text, const char *beginning)
@@ -77,8 +79,14 @@ static struct failure_expectation read_pointer(const char *pointer)
         snprintf(read.key, sizeof read.key, "%.*s", (int)size, key);
         read.demand = demand_of(read.key);
         pointer = key + size;
+    } else if (sim_is_expectation(pointer)) {
+        /* Shrinking moves a request in the script, so its position is left out.
+         */
+        read.demand = DEMAND_REQUEST;
+        pointer = strchr(pointer + strlen(FAULTS), '/');
     }
-    snprintf(read.within, sizeof read.within, "%.31s", pointer);
+    snprintf(read.within, sizeof read.within, "%.31s",
+             pointer != NULL ? pointer : "");
     return read;
 }
 
@@ -86,6 +94,9 @@ struct sim_phrase failure_pointer(const struct failure_expectation *expectation)
 {
     if (expectation->demand == DEMAND_STEP) {
         return sim_phrase("%s", expectation->within);
+    }
+    if (expectation->demand == DEMAND_REQUEST) {
+        return sim_phrase(FAULTS "*%s", expectation->within);
     }
     if (expectation->window == FAILURE_WHOLE_RUN) {
         return sim_phrase(EXPECT "%s%s", expectation->key, expectation->within);

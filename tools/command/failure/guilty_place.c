@@ -34,9 +34,9 @@ struct guilty_place guilty_place_of(const struct diagnosis *diagnosis)
     return place;
 }
 
-struct guilty_place guilty_place_find(const struct sim_scenario *scenario,
-                                      const struct runner_options *options,
-                                      const struct runner_outcome *outcome)
+struct diagnosis guilty_place_diagnose(const struct sim_scenario *scenario,
+                                       const struct runner_options *options,
+                                       const struct runner_outcome *outcome)
 {
     struct runner_options quiet = {.simulation = options->simulation,
                                    .node = options->node,
@@ -49,10 +49,17 @@ struct guilty_place guilty_place_find(const struct sim_scenario *scenario,
     }
     if (outcome->result.steps > RUNNER_MAX_RECORDED_STEPS ||
         !runner_find_blame(scenario, &quiet, &blamed)) {
-        return (struct guilty_place){0};
+        return (struct diagnosis){.node = SIM_NONE};
     }
+    return diagnosis_make(scenario, &quiet, &blamed);
+}
 
-    struct diagnosis diagnosis = diagnosis_make(scenario, &quiet, &blamed);
+struct guilty_place guilty_place_find(const struct sim_scenario *scenario,
+                                      const struct runner_options *options,
+                                      const struct runner_outcome *outcome)
+{
+    struct diagnosis diagnosis =
+        guilty_place_diagnose(scenario, options, outcome);
     const char *rule = outcome->result.rule;
     if (rule != NULL && !outcome->result.violated) {
         /* The breach is itself the failure. */

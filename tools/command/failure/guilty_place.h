@@ -18,7 +18,11 @@ struct guilty_place {
 
 struct guilty_place guilty_place_of(const struct diagnosis *diagnosis);
 
-/* Repeats the run that has failed with `outcome`, to find its place. */
+/* These repeat the run that has failed with `outcome`, for its diagnosis or its
+ * place. Both are empty if the run is too long, or does not repeat. */
+struct diagnosis guilty_place_diagnose(const struct sim_scenario *scenario,
+                                       const struct runner_options *options,
+                                       const struct runner_outcome *outcome);
 struct guilty_place guilty_place_find(const struct sim_scenario *scenario,
                                       const struct runner_options *options,
                                       const struct runner_outcome *outcome);

@@ -12,6 +12,7 @@
 #include "tools/command/failure/machine.h"
 #include "tools/command/failure/timeouts.h"
 #include "tools/command/guard/sanitizer.h"
+#include "tools/command/load/node.h"
 #include "tools/command/process/child.h"
 #include "tools/command/process/task_pool.h"
 #include "tools/command/program/notes.h"
@@ -139,8 +140,21 @@ void replay_set_differs(const struct artifact *artifact,
     replay->end = replay_end_of(&replay->failure, &artifact->failure);
 }
 
+/* A run that is this many times as busy as the saved one is a flood. */
+#define FLOOD_FACTOR 50u
+
+static struct runner_patience patience_for(const struct artifact *artifact,
+                                           const struct sim_node_type *type)
+{
+    uint64_t time_ms = artifact->time_us / 1000;
+    uint64_t steps_per_ms = time_ms > 0 ? artifact->steps / time_ms : 0;
+    return (struct runner_patience){node_run_timeout_us(type), artifact->steps,
+                                    FLOOD_FACTOR * (steps_per_ms + 1)};
+}
+
 void replay_run(struct artifact *artifact, struct runner_options *options,
-                struct runner_outcome *outcome, struct replay *replay)
+                struct progress_bar *bar, struct runner_outcome *outcome,
+                struct replay *replay)
 {
     struct sim_options *simulation = &options->simulation;
     bool twice = artifact->failure.type == FAILURE_NOT_REPEATABLE;
@@ -157,13 +171,19 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
     }
     artifact_prepare_replay(artifact, simulation);
     simulation->recording = followed;
+    /* A trace may have to wait for its reader. */
+    if (options->trace == NULL && !options->verbose) {
+        options->patience = patience_for(artifact, simulation->node_type);
+    }
     if (twice) {
-        replay->differs = runner_run_twice(artifact->scenario, options, NULL,
+        replay->differs = runner_run_twice(artifact->scenario, options, bar,
                                            outcome, &replay->difference);
     } else {
-        runner_run(artifact->scenario, options, NULL, outcome);
+        runner_run(artifact->scenario, options, bar, outcome);
     }
+    replay->search.is_too_slow = outcome->is_too_slow;
     options->rule = NULL;
+    options->patience = (struct runner_patience){0};
     if (!root_cause_is_checked(replay->root_cause.rule, simulation->node_type,
                                &outcome->result)) {
         replay->root_cause = (struct root_cause){0};
@@ -317,10 +337,20 @@ static enum replay_end end_of_attempt(const struct attempt *attempt)
  */
 static enum replay_end make_attempt(struct attempt *attempt)
 {
-    replay_run(&attempt->artifact, &attempt->options, &attempt->outcome,
+    replay_run(&attempt->artifact, &attempt->options, NULL, &attempt->outcome,
                &attempt->replay);
+    if (attempt->outcome.is_too_slow && attempt->replay.violation_step == 0) {
+        return REPLAY_TOO_SLOW;
+    }
     return attempt->replay.violation_step > 0 ? REPLAY_SAME
                                               : end_of_attempt(attempt);
+}
+
+static void count_end(struct replay_search *search, enum replay_end end)
+{
+    search->is_too_slow = end == REPLAY_TOO_SLOW;
+    search->n_passed += end == REPLAY_PASSED;
+    search->n_other_failures += end == REPLAY_OTHER || end == REPLAY_TOO_SLOW;
 }
 
 static enum exit_code attempt_in_child(struct isolated_work *self)
@@ -344,8 +374,7 @@ static bool survives_and_fails(struct attempt *attempt, const char *directory,
     enum replay_end end = *attempt->shared_end;
     child_unshare(attempt->shared_end, sizeof end);
     if (has_returned && !death.is_memory_limit) {
-        search->n_other_failures += end == REPLAY_OTHER ? 1 : 0;
-        search->n_passed += end == REPLAY_PASSED ? 1 : 0;
+        count_end(search, end);
         return end == REPLAY_SAME;
     }
 
@@ -435,6 +464,7 @@ static void try_seed(const struct artifact *artifact,
             end = end_of_attempt(&attempt);
             search->n_only_suspect++;
         }
+        search->is_too_slow = attempt.outcome.is_too_slow;
         search->n_passed += end == REPLAY_PASSED ? 1 : 0;
         search->n_other_failures += attempt.replay.end == REPLAY_OTHER ? 1 : 0;
         search->n_rule_broken += attempt.replay.violation_step > 0 ? 1 : 0;
@@ -522,8 +552,7 @@ static bool settle_by_worker(struct lookahead *ahead,
     }
     free(task->base.reply);
     task->base.reply = NULL;
-    search->n_passed += task->end == REPLAY_PASSED ? 1 : 0;
-    search->n_other_failures += task->end == REPLAY_OTHER ? 1 : 0;
+    count_end(search, task->end);
     return task->end != REPLAY_SAME;
 }
 
@@ -566,10 +595,10 @@ static bool keeps_timeouts(const struct rate *rate,
 void replay_search(const struct artifact *artifact,
                    const struct runner_options *options,
                    const uint64_t *max_runs, uint32_t n_workers,
-                   const char *directory, struct replay *replay)
+                   const char *directory, struct progress_bar *bar,
+                   struct replay *replay)
 {
     struct replay_search *search = &replay->search;
-    struct progress_bar bar;
     bool fails_on_same_way =
         replay->end == REPLAY_OTHER && replay->has_recording &&
         !replay->raftsim_changed && replay_diverged_at(replay) == 0;
@@ -583,16 +612,17 @@ void replay_search(const struct artifact *artifact,
     }
 
     struct lookahead ahead = lookahead_for(options, n_workers);
-    progress_bar_start(&bar);
-    while (!search->found && !runner_is_interrupted() &&
+    while (!search->found && !search->is_too_slow && !runner_is_interrupted() &&
            !program_is_refused(options->simulation.node_type)) {
         uint64_t runs = max_runs != NULL ? *max_runs : usual_runs(replay);
         if (search->runs >= runs || search->n_elsewhere == MAX_RUNS_ELSEWHERE) {
             break;
         }
-        if (progress_bar_due(&bar)) {
-            progress_bar_draw(&bar, search->runs, runs,
-                              "searching its scenario");
+        if (progress_bar_due(bar)) {
+            progress_bar_draw(bar, search->runs, runs,
+                              sim_phrase("%s of its scenario tried",
+                                         sim_count(search->runs, "seed").text)
+                                  .text);
         }
         search->seed = artifact->seed + ++search->runs;
         if (ahead.pool == NULL ||
@@ -601,7 +631,7 @@ void replay_search(const struct artifact *artifact,
         }
     }
     lookahead_clear(&ahead);
-    progress_bar_clear(&bar);
+    progress_bar_clear(bar);
     if (runner_is_interrupted() && !search->found) {
         replay->end = REPLAY_INTERRUPTED;
     }

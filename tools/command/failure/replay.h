@@ -9,7 +9,8 @@
 
 /* The runs with other seeds, for a failure that the replay did not show. */
 struct replay_search {
-    uint64_t runs;             /* 0 if there was no search. */
+    bool is_too_slow; /* The last run was stopped, as further ones would be. */
+    uint64_t runs;    /* 0 if there was no search. */
     uint64_t n_other_failures; /* Runs that failed in another way. */
     uint64_t n_elsewhere;      /* Of those: the same check, at another place. */
     uint64_t n_rule_broken;    /* Runs that broke `root_cause.rule`. */
@@ -52,9 +53,12 @@ struct replay {
 
 /* Runs the saved failure from its decisions, or twice from its seed if it was
  * not reproducible, and fills `outcome` and `replay`. `options` say how the run
- * is printed. The caller calls replay_clear(). */
+ * is printed, and a started `bar`, unless it is NULL, shows its progress. A run
+ * that gets too slow after the saved steps is stopped. The caller calls
+ * replay_clear(). */
 void replay_run(struct artifact *artifact, struct runner_options *options,
-                struct runner_outcome *outcome, struct replay *replay);
+                struct progress_bar *bar, struct runner_outcome *outcome,
+                struct replay *replay);
 
 /* Makes the end REPLAY_OTHER if the run has left the recording, and then failed
  * the same check at another place in the source. */
@@ -71,7 +75,8 @@ void replay_compare_place(const struct artifact *artifact,
 void replay_search(const struct artifact *artifact,
                    const struct runner_options *options,
                    const uint64_t *max_runs, uint32_t n_workers,
-                   const char *directory, struct replay *replay);
+                   const char *directory, struct progress_bar *bar,
+                   struct replay *replay);
 
 /* Returns the first recorded step that the run did not make, or 0. */
 uint64_t replay_diverged_at(const struct replay *replay);

@@ -13,6 +13,8 @@ enum replay_end {
     REPLAY_PASSED,      /* Passed, which alone does not show a fix. */
     REPLAY_OUTDATED,    /* Passed, but raftsim has changed since. */
     REPLAY_INTERRUPTED, /* Did not end, so nothing is known. */
+    /* Within a search only: it is REPLAY_OTHER, and ends the search. */
+    REPLAY_TOO_SLOW,
 };
 
 struct replay_facts {

@@ -59,16 +59,19 @@ enum exit_code subject_read(struct subject *subject,
     if (!is_failure) { /* A portable scenario depends on its node. */
         code = run_request_load(&subject->request, NULL, subject->path, line,
                                 &simulation->node_type);
-        bytes = run_request_edit(&subject->request, subject->path, bytes,
-                                 &text.size);
-        text.bytes = bytes;
+        subject->source = scenario_source_of(&subject->request, subject->path,
+                                             bytes, text.size);
+        text = subject->source.edited;
     }
-    bool good = is_failure ? read_failure(subject, &text)
-                           : bytes != NULL && read_scenario(subject, &text);
+    bool good = is_failure
+                    ? read_failure(subject, &text)
+                    : text.bytes != NULL && read_scenario(subject, &text);
     if (good && !is_failure && code == EXIT_AS_EXPECTED) {
         subject->unmet_needs = other_rafts_unmet(&text, simulation->node_type);
     }
-    free(bytes);
+    if (is_failure) {
+        free(bytes);
+    }
     if (!good) {
         return EXIT_BAD_INPUT;
     }
@@ -99,5 +102,6 @@ void subject_clear(struct subject *subject)
         sim_scenario_free(subject->scenario);
     }
     artifact_clear(&subject->artifact);
+    scenario_source_clear(&subject->source);
     free(subject->path);
 }

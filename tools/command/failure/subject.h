@@ -6,6 +6,7 @@
 #include "tools/command/failure/artifact.h"
 #include "tools/command/runner/other_rafts.h"
 #include "tools/command/runner/request.h"
+#include "tools/command/runner/source.h"
 
 /* Before subject_read(), set `request` and any field of `runner` except
  * `simulation`, and leave the rest zero. */
@@ -14,6 +15,7 @@ struct subject {
     const char *program; /* argv[0], for the commands that are printed. */
     char *path;          /* Path of a scenario or of a saved failure. */
     struct sim_scenario *scenario;
+    struct scenario_source source;  /* Zero for a saved failure. */
     struct unmet_needs unmet_needs; /* Those of the key "other_rafts". */
     struct artifact artifact;     /* The saved failure; zero for a scenario. */
     struct runner_options runner; /* How the run is made and printed. */

@@ -91,7 +91,8 @@ static void add_result(struct junit_suite *suite, const struct junit_case *one)
     } else if (one->message.bytes != NULL) {
         sim_text_put(xml, "      <skipped");
         add_attribute(xml, "message", one->message.bytes);
-        end_element(xml, "skipped", NULL);
+        /* GitLab shows only the element's content. */
+        end_element(xml, "skipped", one->message.bytes);
         suite->skipped++;
     } else if (one->text.size > 0) {
         sim_text_put(xml, "      <system-out");

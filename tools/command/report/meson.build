@@ -1,7 +1,6 @@
 command_sources += files(
   'explain_json.c',
   'failure_list.c',
-  'fault_text.c',
   'features.c',
   'field_rows.c',
   'files.c',
@@ -16,6 +15,7 @@ command_sources += files(
   'report_difference.c',
   'report_drawn.c',
   'report_expectations.c',
+  'report_failure.c',
   'report_json.c',
   'report_metrics.c',
   'report_properties.c',
@@ -26,4 +26,6 @@ command_sources += files(
   'samples_json.c',
   'scope.c',
   'timeline.c',
+  'timeline_requests.c',
+  'wording.c',
 )

@@ -7,7 +7,7 @@
 
 struct sim_phrase property_compared(uint32_t property, uint64_t count)
 {
-    return sim_phrase("%s %s", report_with_commas(count).text,
+    return sim_phrase("%s %s", sim_with_commas(count).text,
                       sim_property_unit((enum sim_property)property, count));
 }
 

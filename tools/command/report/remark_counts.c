@@ -7,6 +7,7 @@
 #include "sim/base/bisect.h"
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "sim/expect/listing.h"
 #include "sim/rules/rules.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/runner/other_rafts.h"
@@ -272,11 +273,6 @@ const char *remark_counts_unmet_need(const struct remark_counts *counts)
     return NULL;
 }
 
-bool remark_is_of_expectation(const char *pointer)
-{
-    return strncmp(pointer, "/expect/", strlen("/expect/")) == 0;
-}
-
 bool remark_is_of_substitute(const char *pointer)
 {
     return strcmp(pointer, "/" OTHER_RAFTS_KEY "/otherwise") == 0;
@@ -320,7 +316,7 @@ static void print_caveat(const struct remark_count *item, uint64_t runs,
         fprintf(out, "%s: %s was not checked in %s, because %s\n", path,
                 item->pointer, count.text, item->text);
     } else if (item->kind == SIM_REMARK_NEVER_STRUCK && !is_in_all &&
-               remark_is_of_expectation(item->pointer)) {
+               sim_is_expectation(item->pointer)) {
         fprintf(out,
                 "%s: %s was not checked in %s, first with seed %" PRIu64 "\n",
                 path, item->pointer, count.text, item->first);

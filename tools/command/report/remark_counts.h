@@ -73,9 +73,8 @@ uint64_t remark_counts_ended_by_waiver(const struct remark_counts *counts,
  * or NULL if there is none. */
 const char *remark_counts_unmet_need(const struct remark_counts *counts);
 
-/* These return whether a JSON pointer is that of an expectation, and that of
- * the scenario which runs in the place of the user's. */
-bool remark_is_of_expectation(const char *pointer);
+/* Returns whether a JSON pointer is that of the scenario which runs in the
+ * place of the user's. */
 bool remark_is_of_substitute(const char *pointer);
 
 /* Prints what `runs` runs of the scenario at `path` have waived, gone on after,

@@ -2,21 +2,18 @@
 
 #include <ctype.h>
 #include <inttypes.h>
-#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/coverage/relations.h"
 #include "sim/coverage/situations.h"
+#include "sim/expect/listing.h"
 #include "sim/faults/asks.h"
 #include "sim/rules/rules.h"
 #include "sim/simulation.h"
 #include "tools/command/cli/input.h"
-#include "tools/command/cli/output.h"
-#include "tools/command/cli/screenful.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/failure/replay.h"
 #include "tools/command/guard/guard.h"
@@ -106,36 +103,6 @@ void report_print_coverage(const struct report *report, FILE *out)
     print_relations(result, out);
 }
 
-/* Prints what was seen in the time of a stall or of a missed expectation. */
-static void print_obstacle(FILE *out, const char *obstacle, unsigned width)
-{
-    if (obstacle[0] != '\0') {
-        terminal_wrap(out, obstacle, 6, width);
-    }
-}
-
-/* Returns one line that names a violation or a broken contract, or NULL. */
-static const char *headline_of(const struct sim_result *result)
-{
-    if (!result->violated && result->verdict != SIM_VERDICT_CONTRACT) {
-        return NULL;
-    }
-    return result->headline[0] != '\0'
-               ? sim_result_headline(result)
-               : "The contract between node and simulator was broken";
-}
-
-static void print_headline(FILE *out, const struct report *report,
-                           const char *before)
-{
-    const char *headline = headline_of(&report->outcome->result);
-    if (headline != NULL) {
-        fputs(before, out);
-        terminal_print(out, TERMINAL_BAD, headline);
-        fputc('\n', out);
-    }
-}
-
 /* Returns whether the history failed, so that the last steps say nothing. */
 static bool is_of_history(const struct report *report)
 {
@@ -152,112 +119,6 @@ static void print_last_steps(FILE *out, const struct report *report)
         fprintf(out, "\n  The last steps before the failure:\n\n%s",
                 report->last_steps);
     }
-}
-
-static void print_difference(FILE *out, const struct report *report,
-                             unsigned width)
-{
-    if (report->difference != NULL) {
-        report_print_difference(report, width, out);
-    } else if (report->differs) {
-        fputc('\n', out);
-        terminal_wrap(out,
-                      "The same scenario and seed, run a second time to print "
-                      "its last steps, ended differently. A run must be "
-                      "reproducible: the node or the simulator depends on "
-                      "something besides the scenario and the seed.",
-                      2, width);
-    }
-
-    struct sim_text reason = {0};
-    if (report->differs) {
-        guard_add_why_runs_differ(&reason);
-    }
-    if (reason.size > 0) {
-        char *sentence = sim_format("The runs differ%s.", reason.bytes);
-        terminal_wrap(out, sentence, 2, width);
-        free(sentence);
-    }
-    free(reason.bytes);
-}
-
-/* Returns whether an explanation need not name the expectation: the violation
- * came before it was due, or it is the last one and only repeats the rule. */
-static bool is_redundant(const struct sim_result *result, uint32_t number)
-{
-    return result->violated
-               ? result->unmet_kinds[number] == SIM_UNMET_CUT_SHORT
-               : result->rule != NULL && number + 1 == result->n_unmet;
-}
-
-enum unmet_form {
-    UNMET_ALL,
-    UNMET_DUE,       /* It leaves out redundant expectations. */
-    UNMET_EXPLAINED, /* It does so too, in the layout of `raftsim explain`. */
-};
-
-static void print_unmet(FILE *out, const struct runner_outcome *outcome,
-                        enum unmet_form form, unsigned width)
-{
-    bool for_explain = form == UNMET_EXPLAINED;
-    const struct sim_result *result = &outcome->result;
-    const char *obstacle = NULL; /* That of the one before. */
-    /* In a first pass, steps that never happened: they may cause the others. */
-    for (uint32_t k = 0; k < 2 * result->n_unmet; k++) {
-        uint32_t i = k % result->n_unmet;
-        if ((result->unmet_kinds[i] == SIM_UNMET_STEP) != (k == i) ||
-            (form != UNMET_ALL && is_redundant(result, i))) {
-            continue;
-        }
-        if (obstacle == NULL) {
-            fputs("\n  ", out);
-            terminal_print(
-                out, for_explain ? TERMINAL_TITLE : TERMINAL_PLAIN,
-                for_explain
-                    ? "What was expected"
-                    : "Expectations of the scenario that were not met:");
-            fputc('\n', out);
-        }
-        char *text = sim_format("%s: %s", result->unmet[i].pointer,
-                                result->unmet[i].text);
-        terminal_wrap(out, text, 4, for_explain ? width : UINT_MAX);
-        free(text);
-        bool is_same = obstacle != NULL && obstacle[0] != '\0' &&
-                       strcmp(obstacle, outcome->obstacles[i]) == 0;
-        obstacle = outcome->obstacles[i];
-        print_obstacle(out, is_same ? "" : obstacle, width);
-    }
-}
-
-void report_print_unmet(const struct runner_outcome *outcome, FILE *out)
-{
-    print_unmet(out, outcome, UNMET_EXPLAINED, terminal_width(out));
-}
-
-/* Prints what went wrong, below the headline. */
-static void print_reasons(FILE *out, const struct report *report,
-                          unsigned width)
-{
-    const struct runner_outcome *outcome = report->outcome;
-    const struct sim_result *result = &outcome->result;
-    if (result->verdict == SIM_VERDICT_CONTRACT) {
-        terminal_wrap(out, result->contract, 4, width);
-    }
-    if (result->violated) {
-        fprintf(out,
-                "  Detected in step %" PRIu64
-                " (the step that caused it can be earlier):\n",
-                result->violation.step);
-        terminal_wrap(out, result->violation.text, 4, width);
-        print_obstacle(out, outcome->obstacles[SIM_OBSTACLE_TO_PROGRESS],
-                       width);
-    }
-
-    /* An expected violation fails only by the expectations that it cut off. */
-    const struct sim_expect *expect = &report->scenario->expect;
-    bool skips = report->is_short && result->violated && !expect->violation;
-    print_unmet(out, outcome, skips ? UNMET_DUE : UNMET_ALL, width);
-    print_difference(out, report, width);
 }
 
 /* A seed may leave out many nemeses. This many are named. */
@@ -319,8 +180,12 @@ void report_end_verdict(const struct runner_options *options, FILE *out)
 }
 
 /* Returns which limit has stopped the run, or NULL if none has. */
-static const char *limit_of(const struct sim_result *result)
+static const char *limit_of(const struct report *report)
 {
+    const struct sim_result *result = &report->outcome->result;
+    if (report->outcome->is_too_slow) {
+        return RUNNER_TOO_SLOW;
+    }
     if (result->is_exhausted) {
         return "the nodes exchanged too much without progress; a "
                "\"progress_within\" above 60s allows more";
@@ -371,9 +236,9 @@ void report_problem(const struct report *report, char text[REPORT_PROBLEM_SIZE])
         snprintf(text, room, "%s%s",
                  result->headline[0] != '\0' ? "" : "broke the contract: ",
                  result->contract);
-    } else if (limit_of(result) != NULL) {
+    } else if (limit_of(report) != NULL) {
         snprintf(text, room, "undecided, %s%s",
-                 result->is_exhausted ? "because " : "", limit_of(result));
+                 result->is_exhausted ? "because " : "", limit_of(report));
     } else if (result->verdict == SIM_VERDICT_RUNNING) {
         snprintf(text, room, "undecided, interrupted");
     } else if (report_fails_strict(report)) {
@@ -409,13 +274,26 @@ void report_print_short(const struct report *report, FILE *out)
             report->outcome->result.seed, text);
 }
 
+static void print_misses(const struct report *report, FILE *out)
+{
+    const struct sim_expectations *list = report->expectations;
+    size_t n_faults = report_n_missed_faults(&report->outcome->result);
+    size_t n_missed =
+        list != NULL ? sim_expectations_count(list, SIM_EXPECTATION_MISSED) : 0;
+    if (n_faults > 0) {
+        fprintf(out, ": %s never happened", sim_count(n_faults, "fault").text);
+    } else if (n_missed > 0) {
+        fprintf(out, ": %zu of %s %s missed", n_missed,
+                sim_count(list->count, "expectation").text,
+                n_missed == 1 ? "was" : "were");
+    } else {
+        fputs(": an expectation was missed", out);
+    }
+}
+
 void report_print_verdict(const struct report *report, FILE *out)
 {
     const struct sim_result *result = &report->outcome->result;
-    fputc('\n', out);
-    if (report->origin_warning != NULL) {
-        terminal_print(out, TERMINAL_CAUTION, report->origin_warning);
-    }
     if (report->is_allowed) {
         struct failure failure;
         failure_of(&failure, result, report->differs);
@@ -462,14 +340,14 @@ void report_print_verdict(const struct report *report, FILE *out)
             report_problem(report, problem);
             fprintf(out, ": %s", problem);
         } else if (report->missing_waiver != NULL) {
-            fputs(": an expectation was not met, and that is not waived", out);
+            fputs(": an expectation was missed, and that is not waived", out);
         } else if (result->violated) {
             fprintf(out, ": %s was violated",
                     sim_property_name(result->violation.property));
         } else if (result->rule != NULL) {
             fprintf(out, ": the rule %s was broken", result->rule);
         } else {
-            fputs(": an expectation was not met", out);
+            print_misses(report, out);
         }
         break;
     case SIM_VERDICT_CONTRACT:
@@ -486,37 +364,9 @@ void report_print_verdict(const struct report *report, FILE *out)
     case SIM_VERDICT_STEP_LIMIT:
     case SIM_VERDICT_TIME_LIMIT:
         terminal_print(out, TERMINAL_CAUTION, "UNDECIDED: ");
-        terminal_print(out, TERMINAL_CAUTION, limit_of(result));
+        terminal_print(out, TERMINAL_CAUTION, limit_of(report));
         break;
     }
-}
-
-/* Prints the last lines of a program, and where it has crashed or hung. */
-static void print_notes(FILE *out, const struct report *report)
-{
-    struct diagnosis diagnosis = diagnosis_of_notes(
-        report->options->simulation.node_type, &report->outcome->result);
-    diagnosis_shorten_source(&diagnosis);
-    diagnosis_print_statement(&diagnosis, out);
-    diagnosis_print_shared(&diagnosis, out);
-    const struct sim_result *result = &report->outcome->result;
-    if (report->is_short && result->verdict == SIM_VERDICT_CONTRACT &&
-        result->steps > 0 && diagnosis.statement.location.text == NULL) {
-        fprintf(out, "  The run ended in step %" PRIu64 ", at %s.\n",
-                result->steps, sim_seconds(result->time_us).text);
-    }
-    bool is_quoted =
-        diagnosis.n_printed == 1 && diagnosis.printed->n_lines == 1 &&
-        strstr(report->outcome->result.contract, diagnosis.printed->lines[0]) !=
-            NULL;
-    if (!is_quoted && report_exit_code(report) != EXIT_AS_EXPECTED) {
-        const struct diagnosis shown = diagnosis_prefer_programs(diagnosis);
-        bool is_of_program = shown.n_printed > 0 && shown.printed->program > 0;
-        size_t of_node = shown.n_printed > 1 ? 1 : 3;
-        diagnosis_print_printed(&shown, is_of_program ? SIZE_MAX : of_node,
-                                out);
-    }
-    diagnosis_clear(&diagnosis);
 }
 
 static void print_title(FILE *out, const struct report *report)
@@ -530,24 +380,27 @@ static void print_title(FILE *out, const struct report *report)
 
 void report_print_commands(const struct report *report, FILE *out)
 {
-    if (report_exit_code(report) != EXIT_AS_EXPECTED) {
-        const char *input = report->reads_stream ? " with the same input" : "";
-        fprintf(out, "To reproduce it%s: %s\n", input, report->repro_command);
-        if (report_can_be_explained(report)) {
-            fprintf(out, "To explain it%s: %s\n", input,
-                    report->explain_command);
-        }
+    fputc('\n', out);
+    if (report->origin_warning != NULL) {
+        terminal_print(out, TERMINAL_CAUTION, report->origin_warning);
     }
     if (report->saved_path != NULL) {
-        fprintf(out, "Saved in: %s\n", report->saved_path);
+        fprintf(out, "Saved in %s\n", report->saved_path);
+    }
+    if (report_exit_code(report) != EXIT_AS_EXPECTED) {
+        const char *input = report->reads_stream ? ", with the same input" : "";
+        fprintf(out, "Repeat%s: %s\n", input, report->repro_command);
+        if (report_can_be_explained(report)) {
+            fprintf(out, "Next%s: %s\n", input, report->explain_command);
+        }
     }
 }
 
 static void print_ending(FILE *out, const struct report *report)
 {
+    report_print_commands(report, out);
     report_print_verdict(report, out);
     report_end_verdict(report->options, out);
-    report_print_commands(report, out);
 }
 
 static void print_guesses(FILE *out, const struct report *report)
@@ -558,8 +411,7 @@ static void print_guesses(FILE *out, const struct report *report)
     }
 }
 
-/* Returns whether the run has a failure to show. An undecided one does not. */
-static bool has_failed(const struct report *report)
+bool report_has_failed(const struct report *report)
 {
     enum sim_verdict verdict = report->outcome->result.verdict;
     return report->differs || verdict == SIM_VERDICT_UNEXPECTED ||
@@ -579,11 +431,6 @@ static void print_summary(FILE *out, const struct report *report)
         fputc('\n', out);
         report_print_metrics(report, out);
         report_print_properties(report, out);
-        if (!has_failed(report) && report->expectations != NULL &&
-            report->expectations->count > 0) {
-            fputc('\n', out);
-            report_print_expectations(report, terminal_width(out), out);
-        }
     }
     report_print_coverage(report, out);
     print_last_steps(out, report);
@@ -593,75 +440,10 @@ static void print_summary(FILE *out, const struct report *report)
     print_guesses(out, report);
 
     /* These come last, so that they stay in sight. */
-    print_headline(out, report, "\n  ");
-    print_reasons(out, report, terminal_width(out));
-    print_notes(out, report);
-}
-
-/* --- a failure on one screen ---------------------------------------------- */
-
-/* A failure gets this many rows even if long commands fill the screen. */
-#define MIN_FAILURE_ROWS 10u
-
-/* Returns the lines below the headline, to be freed. The most important come
- * first, because the end may be cut off. */
-static char *describe_failure(const struct report *report, unsigned width)
-{
-    const struct sim_node_type *type = report->options->simulation.node_type;
-    struct output_capture text;
-    output_capture_begin(&text);
-    print_reasons(text.file, report, width);
-    print_notes(text.file, report);
-    if (sim_scenario_lacks(report->scenario, type) != 0 && !report->is_quiet) {
-        report_print_missing_features(report, text.file);
+    report_print_failure(report, out);
+    if (!runner_is_ended_by_node(&report->outcome->result)) {
+        report_print_expectations(report, out);
     }
-    print_guesses(text.file, report);
-    if (!report->is_quiet || report_fails_strict(report)) {
-        report_print_remarks(report->remarks, text.file);
-    }
-    return output_capture_end(&text);
-}
-
-/* Returns how many rows the screen has left for describe_failure(). */
-static unsigned rows_for_failure(const struct report *report, unsigned width)
-{
-    struct output_capture frame;
-    output_capture_begin(&frame);
-    print_title(frame.file, report);
-    print_headline(frame.file, report, "");
-    fputs("\n\n", frame.file); /* The advice on -v takes two rows. */
-    print_ending(frame.file, report);
-    char *text = output_capture_end(&frame);
-    unsigned taken = screenful_rows(text, width);
-    free(text);
-    return taken + MIN_FAILURE_ROWS < SCREENFUL_ROWS ? SCREENFUL_ROWS - taken
-                                                     : MIN_FAILURE_ROWS;
-}
-
-/* The finding comes first, and the scenario and its seed follow it. */
-static void print_failure(FILE *out, const struct report *report)
-{
-    unsigned width = terminal_width(out);
-    char *description = describe_failure(report, width);
-    const char *text = description + strspn(description, "\n");
-    size_t size =
-        screenful_prefix(text, width, rows_for_failure(report, width));
-    unsigned n_left_out = screenful_rows(text + size, width);
-
-    print_headline(out, report, "");
-    fwrite(text, 1, size, out);
-    if (n_left_out > 0) {
-        fprintf(out, "  ... and %s", sim_count(n_left_out, "more line").text);
-    }
-    fputc('\n', out);
-    print_title(out, report);
-    if (n_left_out > 0 || !report->is_quiet) {
-        fputs("  --details prints the whole summary, and -v the trace too.\n",
-              out);
-    }
-    report_print_coverage(report, out);
-    print_ending(out, report);
-    free(description);
 }
 
 static void print_not_tested(FILE *out, const struct report *report)
@@ -679,12 +461,10 @@ static void print_not_tested(FILE *out, const struct report *report)
 
 void report_print(const struct report *report, FILE *out)
 {
-    if (report->is_short && has_failed(report)) {
-        print_failure(out, report);
-    } else if (report->is_short && report_is_not_tested(report)) {
+    if (report->is_short && report_is_not_tested(report)) {
         print_not_tested(out, report);
-    } else if (report->timeline != NULL) {
-        report_print_pass(report, out);
+    } else if (report->is_short) {
+        report_print_screen(report, out);
     } else {
         print_title(out, report);
         print_summary(out, report);

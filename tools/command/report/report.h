@@ -13,7 +13,9 @@
 struct failure;
 struct lines;
 struct replay;
+struct scenario_source;
 struct sim_json_writer;
+struct sim_tables;
 struct timeline;
 
 /* The size of the text of report_problem(). */
@@ -50,6 +52,8 @@ struct report {
     const struct lines *line_coverage; /* Source lines that ran, or NULL. */
     const struct program_cost *cost;   /* Where its time went, or NULL. */
     const struct diagnosis *diagnosis; /* That of --identify or --diagnose. */
+    const struct scenario_source *source; /* Its file's text, or NULL. */
+    const struct sim_tables *tables;      /* Those of its violation, or NULL. */
     struct timeline *timeline; /* That of a short report that is not quiet. */
     struct unmet_needs unmet_needs; /* Those of the key "other_rafts". */
     bool continues; /* The run is made again, past the check that it failed. */
@@ -95,9 +99,12 @@ void report_print(const struct report *report, FILE *out);
 bool report_has_property(const struct report *report,
                          enum sim_property property);
 
-/* Prints the scenario's unmet expectations, if any, for `raftsim explain`. It
- * leaves out redundant ones. */
-void report_print_unmet(const struct runner_outcome *outcome, FILE *out);
+/* Prints the scenario's description, if it has one (report_screen.c). */
+void report_print_description(const struct report *report, FILE *out);
+
+/* Prints what a violation is, in sentences or in the report's table of
+ * operations (report_failure.c). */
+void report_print_violation(const struct report *report, FILE *out);
 
 /* Prints the summary for programs: one JSON object on one line. */
 void report_print_json(const struct report *report, FILE *out);
@@ -142,11 +149,18 @@ size_t report_n_unchecked(const struct report *report);
 bool report_lists_as_unchecked(const struct report *report,
                                const char *pointer);
 
-/* These print one with its result, and all of them under a heading. */
-void report_print_expectation(const struct sim_expectation *item,
-                              unsigned width, FILE *out);
-void report_print_expectations(const struct report *report, unsigned width,
-                               FILE *out);
+/* Returns how many faults of the script have failed the run by not happening.
+ */
+size_t report_n_missed_faults(const struct sim_result *result);
+
+/* Returns "FILE:LINE" for a JSON pointer into the scenario, or "" if the file
+ * does not have that value. */
+struct sim_phrase report_place(const struct report *report,
+                               const char *pointer);
+
+/* Prints an empty line and the table of the expectations, with the faults that
+ * never happened. A quiet report has only the rows that were missed. */
+void report_print_expectations(const struct report *report, FILE *out);
 
 /* Writes the member "expectations". */
 void report_put_expectations(struct sim_json_writer *json,
@@ -180,9 +194,6 @@ void report_put_drawn(struct sim_json_writer *json,
 /* Returns whether clients waited for requests of `kind`: an enum sim_operation
  * such as a write, or SIM_WAITS_FOR_SESSION for opening a session. */
 bool report_has_waits(const struct sim_result *result, uint32_t kind);
-
-/* Returns 1234567 as "1,234,567". */
-struct sim_quantity report_with_commas(uint64_t number);
 
 /* Prints how two runs of one seed differ: the report's `difference`. */
 void report_print_difference(const struct report *report, unsigned width,

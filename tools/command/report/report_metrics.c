@@ -11,21 +11,6 @@
 #include "tools/command/report/report.h"
 #include "tools/command/report/scope.h"
 
-struct sim_quantity report_with_commas(uint64_t number)
-{
-    struct sim_quantity grouped = {""};
-    char digits[sizeof grouped.text];
-    int size = snprintf(digits, sizeof digits, "%" PRIu64, number);
-    size_t end = 0;
-    for (int i = 0; i < size; i++) {
-        if (i > 0 && (size - i) % 3 == 0) {
-            grouped.text[end++] = ',';
-        }
-        grouped.text[end++] = digits[i];
-    }
-    return grouped;
-}
-
 static void print_label(FILE *out, const char *label)
 {
     fprintf(out, "  %-*s", REPORT_INDENT - 2, label);
@@ -38,7 +23,7 @@ static void print_counts(FILE *out, const char *label, const char *nouns,
 {
     print_label(out, label);
     for (; *nouns != '\0'; numbers++) {
-        fprintf(out, "%s ", report_with_commas(*numbers).text);
+        fprintf(out, "%s ", sim_with_commas(*numbers).text);
         for (bool is_shown = true; *nouns != '\0' && *nouns != ','; nouns++) {
             is_shown = is_shown && (*nouns != '|' || *numbers != 1);
             fprintf(out, "%.*s", is_shown && *nouns != '|', nouns);
@@ -52,9 +37,8 @@ static void print_wall_time(FILE *out, const struct runner_outcome *outcome)
 {
     uint64_t wall_us = outcome->wall_us > 0 ? outcome->wall_us : 1;
     print_label(out, "wall time");
-    fprintf(
-        out, "%s, %s steps a second\n", sim_seconds(outcome->wall_us).text,
-        report_with_commas(outcome->result.steps * 1000000u / wall_us).text);
+    fprintf(out, "%s, %s steps a second\n", sim_seconds(outcome->wall_us).text,
+            sim_with_commas(outcome->result.steps * 1000000u / wall_us).text);
 }
 
 /* Prints whether pre-vote and check-quorum are on, as far as the node has them.
@@ -190,7 +174,7 @@ static void print_waits(const struct sim_result *result, FILE *out)
             "%s entries were still not committed at the end. So it is not "
             "known whether the cluster still makes progress: the command that "
             "would show it waits behind them",
-            report_with_commas(result->backlog).text);
+            sim_with_commas(result->backlog).text);
         print_label(out, "backlog");
         terminal_hang(out, TERMINAL_PLAIN, text, REPORT_INDENT,
                       terminal_width(out));
@@ -218,7 +202,7 @@ static void print_availability(FILE *out, const struct sim_result *r)
         fputs(r->unrecovered > 0 ? ";\n                 before that, " : "; ",
               out);
         fprintf(out, "%s recover%s, longest %s",
-                report_with_commas(r->recoveries).text,
+                sim_with_commas(r->recoveries).text,
                 r->recoveries == 1 ? "y" : "ies",
                 sim_seconds(r->longest_recovery_us).text);
     }
@@ -235,8 +219,8 @@ static void print_availability(FILE *out, const struct sim_result *r)
 static void print_leaders_and_commits(FILE *out, const struct sim_result *r)
 {
     print_label(out, "leaders");
-    fprintf(out, "%s elected, ", report_with_commas(r->elections).text);
-    fprintf(out, "highest term %s\n", report_with_commas(r->highest_term).text);
+    fprintf(out, "%s elected, ", sim_with_commas(r->elections).text);
+    fprintf(out, "highest term %s\n", sim_with_commas(r->highest_term).text);
     print_availability(out, r);
     print_counts(out, "commits", "entries", &r->commits);
 }
@@ -330,7 +314,7 @@ void report_print_metrics(const struct report *report, FILE *out)
     report_print_missing_features(report, out);
     print_label(out, "virtual time");
     fprintf(out, "%s in %s steps\n", sim_seconds(r->time_us).text,
-            report_with_commas(r->steps).text);
+            sim_with_commas(r->steps).text);
     if (shows_state) {
         print_leaders_and_commits(out, r);
     }

@@ -1,8 +1,12 @@
-/* Prints a run that has not failed on one screen: its timeline, the properties,
- * its expectations, its warnings and the verdict. What the user wrote comes
- * first, even if it takes more than a screen: the expectations, the scripted
- * steps and the warnings about those. The other warnings get their rows next,
- * then the other events, and the scenario's description gets what is left. */
+/* Prints the short report of a run, in one layout for a pass and a failure: its
+ * title, its timeline, the properties, what went wrong, its expectations, its
+ * warnings and the verdict.
+ *
+ * A pass aims at one screen. What the user wrote comes first, even if it takes
+ * more: the expectations, the scripted faults and the warnings about those. So
+ * do the elections. The other warnings get their rows next, then the other
+ * events, and the scenario's description gets what is left. What went wrong
+ * comes on top of that, so a failure shows all that a pass would. */
 #include "tools/command/report/report_screen.h"
 
 #include <inttypes.h>
@@ -12,6 +16,8 @@
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "sim/base/remarks.h"
+#include "sim/expect/listing.h"
+#include "sim/explain/tables.h"
 #include "sim/faults/asks.h"
 #include "sim/node/traits.h"
 #include "sim/simulation.h"
@@ -24,6 +30,7 @@
 #include "tools/command/program/program.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/timeline.h"
+#include "tools/command/report/wording.h"
 
 #define COLUMNS 80u
 
@@ -35,6 +42,9 @@
 
 /* The warnings about the scenario itself are not cut below this many rows. */
 #define MAX_OWN_WARNING_ROWS 6u
+
+/* The timeline of a failure gets at least this many rows. */
+#define FAILURE_TIMELINE_ROWS 16u
 
 typedef void printer(const struct report *report, FILE *out);
 
@@ -90,17 +100,16 @@ static void print_title(const struct report *report, FILE *out)
     free(operand);
 }
 
-/* A scenario without a description has the name of its file in that place. */
-static void print_description(const struct report *report, FILE *out)
+void report_print_description(const struct report *report, FILE *out)
 {
     const char *description = report->scenario->description;
     const char *name = input_name(report->path);
     const char *slash = strrchr(name, '/');
+    /* A scenario without one has the name of its file in that place. */
     if (description != NULL && description[0] != '\0' &&
         strcmp(description, slash != NULL ? slash + 1 : name) != 0) {
-        terminal_wrap(out, description, 2, COLUMNS);
+        terminal_wrap(out, description, 2, terminal_width(out));
     }
-    fputc('\n', out);
 }
 
 static void end_timeline(const struct report *report)
@@ -113,14 +122,39 @@ static void end_timeline(const struct report *report)
                  sim_count(report->scenario->nodes, "node").text);
     if (!traits.hides_commits) {
         sim_text_add(&text, ", with %s %s committed",
-                     report_with_commas(result->commits).text,
+                     sim_with_commas(result->commits).text,
                      result->commits == 1 ? "entry" : "entries");
     } else if (result->proposals > 0) {
         sim_text_add(&text, ", with %s answered",
                      sim_count(result->proposals_answered, "command").text);
     }
-    timeline_add(report->timeline, result->time_us, text.bytes);
+    timeline_end(report->timeline, result->time_us, text.bytes,
+                 result->violated || result->verdict == SIM_VERDICT_CONTRACT);
     free(text.bytes);
+}
+
+static void keep_events_before_failures(const struct report *report)
+{
+    const struct sim_expectations *list = report->expectations;
+    const struct sim_result *result = &report->outcome->result;
+    if (result->violated || result->verdict == SIM_VERDICT_CONTRACT) {
+        timeline_keep_before(report->timeline, result->time_us);
+    }
+    if (report->tables != NULL && report->tables->focus_us > 0) {
+        timeline_keep_before(report->timeline, report->tables->focus_us);
+    }
+    for (uint32_t i = 0; i < result->n_breaches; i++) {
+        timeline_keep_before(report->timeline, result->breaches[i].time_us);
+    }
+    for (size_t i = 0; list != NULL && i < list->count; i++) {
+        const struct sim_expectation *item = &list->items[i];
+        if (item->result == SIM_EXPECTATION_MISSED) {
+            timeline_keep_before(report->timeline,
+                                 item->missed_us > 0
+                                     ? item->missed_us
+                                     : report->scenario->duration_us);
+        }
+    }
 }
 
 static void print_checks(const struct report *report, FILE *out)
@@ -139,7 +173,6 @@ static void print_checks(const struct report *report, FILE *out)
     fputs("  The same seed gives this run and this hash. --details "
           "prints more.\n",
           out);
-    report_print_expectations(report, COLUMNS, out);
 }
 
 /* --- warnings ------------------------------------------------------------- */
@@ -162,6 +195,19 @@ static void print_guesses(const struct strvec *guesses, FILE *out)
     strvec_free(&sorted);
 }
 
+static void print_remark(const struct report *report,
+                         const struct sim_remark *remark, FILE *out)
+{
+    struct sim_phrase label = wording_of_pointer(remark->pointer);
+    const struct sim_phrase place = report_place(report, remark->pointer);
+    char *text = wording_for_screen(remark->text, report_decimals(report));
+    if (place.text[0] != '\0') {
+        label = sim_phrase("%s (%s)", label.text, place.text);
+    }
+    print_note(label.text, text, out);
+    free(text);
+}
+
 static void print_remarks(const struct report *report,
                           enum sim_remark_weight weight, FILE *out)
 {
@@ -170,7 +216,7 @@ static void print_remarks(const struct report *report,
         if (sim_remark_weight(remark->kind) == weight &&
             remark->kind != SIM_REMARK_LEFT_OUT &&
             !report_lists_as_unchecked(report, remark->pointer)) {
-            print_note(remark->pointer, remark->text, out);
+            print_remark(report, remark, out);
         }
     }
 }
@@ -206,9 +252,6 @@ static void print_own_warnings(const struct report *report, FILE *out)
     }
     print_remarks(report, SIM_REMARK_FAILS, out);
     print_remarks(report, SIM_REMARK_MAY_FAIL, out);
-    for (uint32_t i = 0; i < result->n_unmet; i++) {
-        print_note(result->unmet[i].pointer, result->unmet[i].text, out);
-    }
     print_remarks(report, SIM_REMARK_NEVER_FAILS, out);
 }
 
@@ -258,19 +301,18 @@ static char *fit_warnings(const struct report *report, unsigned max_rows)
 
 /* --- the screen ----------------------------------------------------------- */
 
-static void print_ending(const struct report *report, FILE *out)
+static void print_verdict(const struct report *report, FILE *out)
 {
     struct runner_options options = *report->options;
     char *verdict = text_of(report_print_verdict, report);
     char *node = NULL;
     if (!node_is_builtin(options.node)) {
-        size_t taken = strlen(strrchr(verdict, '\n') + 1);
+        size_t taken = strlen(verdict);
         node = shorten(options.node, taken + strlen(" (--node '')"));
         options.node = node;
     }
     report_print_verdict(report, out);
     report_end_verdict(&options, out);
-    report_print_commands(report, out);
     free(node);
     free(verdict);
 }
@@ -280,12 +322,30 @@ static unsigned rows_left(unsigned rows, unsigned taken)
     return rows > taken ? rows - taken : 0;
 }
 
-void report_print_pass(const struct report *report, FILE *out)
+/* Prints only what went wrong, for -q. */
+static void print_quietly(const struct report *report, FILE *out)
 {
+    print_title(report, out);
+    report_print_failure(report, out);
+    report_print_expectations(report, out);
+    if (report_fails_strict(report)) {
+        report_print_remarks(report->remarks, out);
+    }
+    if (!report->is_allowed) {
+        print_guesses(program_guesses(report->options->simulation.node_type),
+                      out);
+    }
+}
+
+static void print_fully(const struct report *report, FILE *out)
+{
+    end_timeline(report);
+    keep_events_before_failures(report);
+    /* The title and the verdict each have an empty line beside them. */
     unsigned taken = rows_of(print_title, report) +
                      rows_of(print_checks, report) +
-                     rows_of(print_ending, report);
-    end_timeline(report);
+                     rows_of(report_print_expectations, report) +
+                     rows_of(print_verdict, report) + 2;
     unsigned reserved = timeline_least_rows(report->timeline);
     unsigned own_warnings = (unsigned)sim_min(
         rows_of(print_own_warnings, report), MAX_OWN_WARNING_ROWS);
@@ -295,16 +355,42 @@ void report_print_pass(const struct report *report, FILE *out)
                                   rows_left(free_rows, reserved)));
     unsigned rows = (unsigned)sim_max(
         reserved, rows_left(free_rows, screenful_rows(warnings, COLUMNS)));
+    if (report_has_failed(report)) {
+        rows = (unsigned)sim_max(rows, FAILURE_TIMELINE_ROWS);
+    }
 
     print_title(report, out);
-    if (timeline_rows(report->timeline) + rows_of(print_description, report) <=
+    if (timeline_rows(report->timeline) +
+            rows_of(report_print_description, report) <=
         rows) {
-        print_description(report, out);
+        report_print_description(report, out);
     }
-    timeline_print(report->timeline, rows, out);
-    print_checks(report, out);
+    fputc('\n', out);
+    timeline_print(report->timeline, rows, report_decimals(report), out);
+    /* A node that fails before its first step has had nothing checked. */
+    bool has_begun =
+        report->outcome->result.steps > 0 || !report_has_failed(report);
+    if (has_begun) {
+        print_checks(report, out);
+    }
+    if (report_has_failed(report)) {
+        report_print_failure(report, out);
+    }
+    if (has_begun) {
+        report_print_expectations(report, out);
+    }
     fputs(warnings, out);
-    report_print_coverage(report, out);
-    print_ending(report, out);
     free(warnings);
+}
+
+void report_print_screen(const struct report *report, FILE *out)
+{
+    if (report->timeline != NULL) {
+        print_fully(report, out);
+    } else {
+        print_quietly(report, out);
+    }
+    report_print_coverage(report, out);
+    report_print_commands(report, out);
+    print_verdict(report, out);
 }

@@ -266,6 +266,11 @@ void adapt_make_portable(cJSON *scenario, const struct sim_node_type *type)
     set_true(expect, "keeps_promises");
     JSON_FOR_EACH (step, json_member(scenario, "faults")) {
         set_true(step, "optional");
+        /* What becomes of a request depends on the timing of the Raft. */
+        cJSON_DeleteItemFromObjectCaseSensitive(json_member(step, "propose"),
+                                                "expect_committed");
+        cJSON_DeleteItemFromObjectCaseSensitive(json_member(step, "read"),
+                                                "expect_value");
     }
     if ((type->assumes & SIM_ASSUMES_FIFO) != 0) {
         cJSON_DeleteItemFromObjectCaseSensitive(network, "fifo");

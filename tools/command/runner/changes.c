@@ -7,6 +7,7 @@
 
 #include "sim/base/remarks.h"
 #include "sim/base/text.h"
+#include "sim/expect/listing.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/runner/other_rafts.h"
@@ -54,8 +55,8 @@ static void remark_value(const struct comparison *comparison,
 {
     if (after == NULL) {
         sim_remarks_add(comparison->remarks,
-                        is_below(pointer, "/expect") ? comparison->of_removed
-                                                     : SIM_REMARK_ADAPTED,
+                        sim_is_expectation(pointer) ? comparison->of_removed
+                                                    : SIM_REMARK_ADAPTED,
                         pointer, "%s drops it", comparison->cause);
         return;
     }

@@ -12,6 +12,7 @@ command_sources += files(
   'runner.c',
   'settings.c',
   'smoke.c',
+  'source.c',
   'tail.c',
   'values.c',
   'without.c',

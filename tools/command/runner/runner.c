@@ -10,6 +10,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "sim/run/expectations.h"
 #include "sim/run/records.h"
@@ -217,10 +218,11 @@ static void show_progress(struct progress_bar *bar,
         return;
     }
     const struct sim_result *result = sim_simulation_result(simulation);
-    struct sim_phrase text =
-        sim_phrase("%" PRIu64 " of %" PRIu64 " s, %" PRIu64 " steps",
-                   result->time_us / 1000000u, scenario->duration_us / 1000000u,
-                   result->steps);
+    /* The checks after the "duration" take virtual time too. */
+    uint64_t end_us = sim_max(result->time_us, scenario->duration_us);
+    struct sim_phrase text = sim_phrase(
+        "%" PRIu64 " of %" PRIu64 " s, %" PRIu64 " steps",
+        result->time_us / 1000000u, end_us / 1000000u, result->steps);
     bool was_captured = prints_release();
     progress_bar_draw(bar, result->time_us, scenario->duration_us, text.text);
     if (was_captured) {
@@ -303,6 +305,7 @@ static void live_run_end(struct live_run *live, const struct sim_result *result,
     outcome->interrupted = runner_is_interrupted() &&
                            outcome->result.verdict == SIM_VERDICT_RUNNING;
     outcome->trace_error = live->sink.error;
+    outcome->is_too_slow = false;
     outcome->violation_step = 0;
     outcome->is_only_suspect = false;
     for (size_t i = 0; i <= SIM_OBSTACLE_TO_PROGRESS; i++) {
@@ -324,6 +327,20 @@ static void describe_end(struct sim_simulation *simulation,
     if (options->expectations != NULL) {
         sim_simulation_list_expectations(simulation, options->expectations);
     }
+}
+
+/* Messages that multiply do not let a run end, although each step does. */
+static bool is_too_slow(const struct runner_patience *patience,
+                        uint64_t began_us,
+                        const struct sim_simulation *simulation)
+{
+    if (patience->wall_us == 0) {
+        return false;
+    }
+    const struct sim_whereabouts now = sim_simulation_whereabouts(simulation);
+    uint64_t time_ms = now.time_us / 1000;
+    return now.step > patience->steps + time_ms * patience->steps_per_ms &&
+           wall_clock_us() - began_us > patience->wall_us;
 }
 
 /* Returns the simulation at its end, to be freed. */
@@ -359,8 +376,12 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
     program_follow(live.options.node_type, simulation);
     bool is_program = program_is_type(live.options.node_type);
     death_watch_steps(simulation);
-    while (live_run_goes_on(&live,
+    uint64_t began_us = wall_clock_us();
+    bool is_stopped = false;
+    while (!is_stopped &&
+           live_run_goes_on(&live,
                             sim_simulation_advance(simulation, SLICE_STEPS))) {
+        is_stopped = is_too_slow(&options->patience, began_us, simulation);
         if (is_program && live.checkpoint.slices < CHECKPOINT_SLICES &&
             (live.checkpoint.slices == 0 ||
              sim_simulation_result(simulation)->bytes_sent <
@@ -371,6 +392,10 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
         show_progress(bar, scenario, simulation);
     }
     live_run_end(&live, sim_simulation_result(simulation), bar, outcome);
+    if (is_stopped) {
+        outcome->is_too_slow = true;
+        outcome->result.verdict = SIM_VERDICT_STEP_LIMIT;
+    }
     if (options->rule != NULL) {
         outcome->violation_step =
             sim_simulation_first_rule_violation(simulation, options->rule);
@@ -382,6 +407,14 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
     return simulation;
 }
 
+static void advance_by(struct sim_simulation *simulation, uint64_t slices)
+{
+    while (slices-- > 0 && !runner_is_interrupted() &&
+           sim_simulation_advance(simulation, SLICE_STEPS) ==
+               SIM_VERDICT_RUNNING) {
+    }
+}
+
 /* Repeats a run for at most this many slices. Returns it, to be freed. */
 static struct sim_simulation *rerun(const struct sim_scenario *scenario,
                                     struct sim_options options,
@@ -391,10 +424,7 @@ static struct sim_simulation *rerun(const struct sim_scenario *scenario,
     options.trace = trace;
     guard_watch_statics(true);
     struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
-    while (slices-- > 0 && !runner_is_interrupted() &&
-           sim_simulation_advance(simulation, SLICE_STEPS) ==
-               SIM_VERDICT_RUNNING) {
-    }
+    advance_by(simulation, slices);
     return simulation;
 }
 
@@ -464,7 +494,8 @@ static void find_obstacles(const struct sim_simulation *simulation,
                            struct runner_outcome *outcome)
 {
     for (uint32_t i = 0; i <= SIM_OBSTACLE_TO_PROGRESS; i++) {
-        sim_simulation_tell_obstacle(simulation, i, outcome->obstacles[i]);
+        sim_simulation_write_tables(simulation, i, outcome->obstacles[i],
+                                    sizeof outcome->obstacles[i]);
     }
 }
 
@@ -537,6 +568,30 @@ void runner_find_obstacles(const struct sim_scenario *scenario,
         find_obstacles(simulation, outcome);
     }
     sim_simulation_free(simulation);
+}
+
+struct sim_tables runner_find_tables(const struct sim_scenario *scenario,
+                                     const struct runner_options *options,
+                                     const struct runner_outcome *outcome)
+{
+    struct sim_tables tables = {.decimals = 0};
+    struct sim_options settings = options->simulation;
+    if (!outcome->result.violated ||
+        outcome->result.steps > RUNNER_MAX_RECORDED_STEPS) {
+        return tables;
+    }
+
+    settings.explain = true;
+    struct sim_simulation *simulation = rerun(scenario, settings, NULL, 0);
+    sim_simulation_keep_contents(simulation);
+    advance_by(simulation, UINT64_MAX);
+    if (same_end(&outcome->result, sim_simulation_result(simulation))) {
+        tables = sim_simulation_tables(
+            simulation,
+            (struct sim_tables_form){SIM_TABLES_USUAL, SIM_USUAL_DECIMALS});
+    }
+    sim_simulation_free(simulation);
+    return tables;
 }
 
 bool runner_prefix_differs(const struct sim_scenario *scenario,

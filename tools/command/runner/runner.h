@@ -1,12 +1,13 @@
 /* Runs one simulation to its end for the command line: shows progress, handles
  * Ctrl-C, writes the trace, and starts smoke runs, which test a node's adapter
- * without faults. Here, a step is one simulated event. An obstacle is a text on
- * what was seen during a stall or a missed expectation. */
+ * without faults. Here, a step is one simulated event. An obstacle is a text
+ * with the tables of a stall or a missed expectation. */
 #ifndef TOOLS_RUNNER_H
 #define TOOLS_RUNNER_H
 
 #include "sim/expect/listing.h"
 #include "sim/explain/blame.h"
+#include "sim/explain/tables.h"
 #include "sim/explain/why.h"
 #include "sim/run/double_check.h"
 #include "sim/run/samples.h"
@@ -18,6 +19,21 @@
 
 /* Step limit for a recording that the user did not ask for (about 100 MB). */
 #define RUNNER_MAX_RECORDED_STEPS 200000u
+
+/* The tables of a stall among seven nodes fit in an obstacle of this size. */
+#define RUNNER_OBSTACLE_SIZE 4096u
+
+/* What is said of a run that its `patience` has stopped. */
+#define RUNNER_TOO_SLOW                                                        \
+    "the run was stopped, because it made far more steps than the saved run"
+
+/* A run is stopped once it has exceeded both the wall-clock time and the steps.
+ */
+struct runner_patience {
+    uint64_t wall_us; /* 0 means that it is never stopped. */
+    /* It may make `steps`, and more for each millisecond of virtual time. */
+    uint64_t steps, steps_per_ms;
+};
 
 /* A callback for a finished run, before it is freed. `story` is its
  * explanation, or NULL. To add context, embed this as a first member. */
@@ -40,7 +56,8 @@ struct runner_options {
     bool is_quiet;       /* Whether to discard what the nodes print. */
     bool is_replay;      /* Whether it repeats a saved failure. */
     bool finds_blame;    /* Whether runner_run() sets the outcome's `blame`. */
-    const char *rule;    /* Name of a rule to check in each step, or NULL. */
+    struct runner_patience patience;
+    const char *rule; /* Name of a rule to check in each step, or NULL. */
 
     /* Each of the rest may be NULL. */
     struct sim_remarks *remarks; /* Gets notes on parts without effect. */
@@ -59,10 +76,11 @@ struct runner_outcome {
         uint64_t hash;   /* Hash of those steps. */
     } checkpoint;        /* The first steps, if the nodes are programs. */
     bool interrupted;    /* Whether Ctrl-C has cut the run short. */
+    bool is_too_slow;    /* `patience` gave it SIM_VERDICT_STEP_LIMIT. */
     int trace_error;     /* The errno of a write that stopped the run, or 0. */
     /* Why each unmet expectation was missed, and at [SIM_OBSTACLE_TO_PROGRESS]
      * why progress stalled. A text is empty if not requested or not known. */
-    char obstacles[SIM_MAX_UNMET + 1][SIM_OBSTACLE_SIZE];
+    char obstacles[SIM_MAX_UNMET + 1][RUNNER_OBSTACLE_SIZE];
     uint64_t violation_step; /* First step that broke `rule`, or 0. */
     bool is_only_suspect;    /* The rule's own check has held all the same. */
     struct sim_blame blame;  /* The step that caused the failure. */
@@ -113,6 +131,12 @@ bool runner_find_blame(const struct sim_scenario *scenario,
 void runner_find_obstacles(const struct sim_scenario *scenario,
                            const struct runner_options *options,
                            struct runner_outcome *outcome);
+
+/* Returns the tables of a violation by repeating its run. There are none if the
+ * run has no violation, or is too long to be recorded. */
+struct sim_tables runner_find_tables(const struct sim_scenario *scenario,
+                                     const struct runner_options *options,
+                                     const struct runner_outcome *outcome);
 
 /* Repeats only the steps of `outcome->checkpoint`, if any, and returns whether
  * their hash differs. That costs much less than runner_last_steps(). */

@@ -31,7 +31,7 @@ struct sim_phrase format_rounded(struct estimate estimate)
     uint64_t up = estimate.kind == ESTIMATE_ABOVE ? 0 : step / 2;
     uint64_t value = (estimate.value + up) / step * step;
     if (value >= 100000) {
-        return sim_phrase("%s%s", sign, report_with_commas(value / 1000).text);
+        return sim_phrase("%s%s", sign, sim_with_commas(value / 1000).text);
     }
     if (value ==
         estimate.value) { /* An exact value needs no zeros at its end. */

@@ -113,13 +113,6 @@ static struct finding finding_of(const struct test *test,
         free(sentence);
     }
     add_sentence(&example->text, topic->note);
-    add_sentence(&example->text, program_is_type(test->type)
-                                     ? topic->program_advice
-                                     : topic->adapter_advice);
-
-    if (!program_is_type(test->type) && !test->plan.target.is_library) {
-        add_sentence(&example->text, topic->own_step_advice);
-    }
     test_judge(test, &finding);
     return finding;
 }
@@ -264,7 +257,7 @@ static void note_unchecked_set(struct test *test,
     struct strvec *keys = &test->verdict.unchecked_set;
     for (size_t i = 0; i < remarks->count; i++) {
         const struct remark_count *item = &remarks->items[i];
-        if (!remark_is_of_expectation(item->pointer) ||
+        if (strncmp(item->pointer, "/expect/", strlen("/expect/")) != 0 ||
             (item->kind != SIM_REMARK_NOT_CHECKED &&
              item->kind != SIM_REMARK_NEVER_STRUCK)) {
             continue;

@@ -22,6 +22,10 @@
 #define SCENARIOS(...)                                                         \
     .scenarios = ((const struct test_scenario[]){__VA_ARGS__, {0}})
 
+#define LARGE_COMMANDS                                                         \
+    "This run has up to 82,000 characters in a command, and fails even "       \
+    "without faults unless its commands are short. "
+
 const struct test_topic test_topics[] = {
     {.name = "churn",
      .about = "Each leader is deposed after a few commands, so logs diverge "
@@ -109,6 +113,7 @@ const struct test_topic test_topics[] = {
      .about = "A cluster of one node commits, crashes and commits again.",
      SCENARIOS({"single-node", 2, FOR(RESTART), ON(1), UNIQUE}),
      .note = "This run has one node.",
+     .control = "nodes=3",
      .program_advice =
          "A program that is not meant to run alone declares min_nodes.",
      .own_step_advice =
@@ -240,12 +245,13 @@ const struct test_topic test_topics[] = {
          {"crowd", 14, FOR(TRUNCATION), ON(3)},
          {"crowd-without-restarts", 14, FOR(TRUNCATION), ON(3), WITHOUT_STATE},
          {"far-behind", 46, FOR(CATCH_UP), .min_nodes = 3, ONCE}),
-     .note = "This topic has up to 82,000 characters in a command.",
-     .program_advice = "A Raft that is not meant for that has to refuse it, or "
-                       "to state its max_command_length.",
-     .adapter_advice =
-         "If the library is not meant for that, its adapter has to reject such "
-         "a command; see max_command_bytes in 'raftsim help adapters'."},
+     .control = "workload.value_bytes=16",
+     .program_advice = LARGE_COMMANDS
+     "A Raft that is not meant for that has to refuse it, or to state its "
+     "max_command_length.",
+     .adapter_advice = LARGE_COMMANDS
+     "If the library is not meant for that, its adapter has to reject such "
+     "a command; see max_command_bytes in 'raftsim help adapters'."},
     {.name = "composed",
      .kind = TOPIC_COMPOSED,
      .about =

@@ -85,6 +85,10 @@ struct test_topic {
     const char *program_advice, *adapter_advice;
     /* This is only for an adapter that is not built on sim/library.h. */
     const char *own_step_advice;
+    /* The value of --set that takes away what the advice is about. The advice
+     * is given only if the failed scenario also fails without its faults, and
+     * then passes with this. */
+    const char *control;
 };
 
 /* Elsewhere, a `topic` is an index into this table. */

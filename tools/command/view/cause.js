@@ -16,7 +16,7 @@ import { logGrid } from "view/grid";
 import { Sequence } from "view/sequence";
 import { printedOf, statementOf, threadsOf } from "view/source";
 import { faultNotes } from "view/spans";
-import { headlineOf, unmetOf } from "view/summary";
+import { headlineOf } from "view/summary";
 import { trafficOf } from "view/traffic";
 
 /** @typedef {import("view/evidence").Finding} Finding A cause or failure, with its facts. */
@@ -260,7 +260,7 @@ function causeCard(scene, cause, width) {
  */
 function failureCard(scene, evidence, { step }, width) {
   const { explanation } = scene;
-  const { violation, contract, in_the_way } = explanation;
+  const { violation, contract } = explanation;
   const { failure, cause } = evidence;
   const name = violation ? "violation" : "failure";
   const headline = headlineOf(explanation, evidence).text;
@@ -269,16 +269,14 @@ function failureCard(scene, evidence, { step }, width) {
     : secondsOf(step.time_us);
   const { from_us, until_us } = failure;
   if (from_us !== undefined && until_us !== undefined) {
-    const details = cause === null ? violation?.text : undefined;
-    const way = violation ? in_the_way ?? details : unmetOf(explanation)[0]?.in_the_way;
-    const seen = failure.report
-      ?.filter((part) => part.name === "conditions" || part.name === "activity")
-      .map((part) => part.text.trimEnd()) ?? (way ? [way] : []);
+    const tables = cause !== null ? [] : (failure.report ?? [])
+      .filter((part) => part.name === "events" || part.name === "messages")
+      .flatMap((part) => [make("p.way", part.title), make("pre.table", part.text.trimEnd())]);
     const span = `for ${durationOf(until_us - from_us)}, from ${secondsOf(from_us)}`;
     const hasLogs = cause === null || indexesOf(cause.facts).length === 0;
     return makeCard(
       name, violation ? `${what}; ${span}` : span, headline,
-      ...seen.map((text) => cause === null || text.length < 160 ? make("p.way.sentences", text) : ""),
+      cause === null && violation ? make("p.way", violation.text) : "", ...tables,
       factList(failure.facts), trafficOf(scene.recording, failure.facts, from_us, until_us),
       hasLogs ? logsOf(scene, failure, indexesOf(failure.facts),
         { ...step, node: 0, time_us: until_us - 1 }, width) : "",

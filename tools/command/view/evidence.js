@@ -105,7 +105,7 @@
  *   breaking a rule of Raft, if any. `line` is its position in `steps`.
  * @property {Finding & {from_us?: number, until_us?: number,
  *   report?: {name: string, title: string, text: string}[]}} failure What the run failed with.
- *   A stall (a span without progress) has its start and end, and the parts of its report.
+ *   A stall (a span without progress) has its start and end. The report has the failure's tables.
  */
 
 /**

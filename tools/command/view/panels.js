@@ -106,14 +106,15 @@ export function buildNarrative(scene, choose) {
   }
   add("What was violated", violation?.text);
   const report = scene.evidence?.failure.report ?? [];
-  for (const { name, title, text } of report) {
-    const tag = name === "state" ? "pre.table" : "p.sentences";
-    parts.push(make("h2", title), make(tag, text.trimEnd()));
-  }
-  add("The property says", report.length > 0 ? null : property);
+  add("The property says", report.some((part) => part.name === "events") ? null : property);
   for (const item of unmetOf(explanation)) {
     add(`Expected: ${item.pointer}`, `${item.text}.`);
-    add("In that time", item.in_the_way);
+    if (report.length === 0 && item.in_the_way) {
+      parts.push(make("pre.table", item.in_the_way));
+    }
+  }
+  for (const { title, text } of report) {
+    parts.push(make("h2", title), make("pre.table", text.trimEnd()));
   }
   add(guilty || explanation.headline ? "What went wrong" : "The node broke its contract", contract);
   if (marks.length > 0) {
@@ -146,8 +147,8 @@ export function buildNarrative(scene, choose) {
 
 /** Gives the CSS class "repeated" to each narrative paragraph whose text is also in #cards. */
 export function markRepeated() {
-  const shown = [...get("cards").querySelectorAll("p")].map((one) => one.textContent);
-  for (const paragraph of get("narrative").querySelectorAll("h2 + p")) {
+  const shown = [...get("cards").querySelectorAll("p, pre")].map((one) => one.textContent);
+  for (const paragraph of get("narrative").querySelectorAll("h2 + p, h2 + pre")) {
     for (const part of [paragraph, paragraph.previousElementSibling]) {
       part?.classList.toggle("repeated", shown.includes(paragraph.textContent));
     }

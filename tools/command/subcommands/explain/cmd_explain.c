@@ -11,6 +11,8 @@
 #include "sim/base/text.h"
 #include "sim/check/checker.h"
 #include "sim/check/checks.h"
+#include "sim/expect/listing.h"
+#include "sim/explain/tables.h"
 #include "sim/faults/asks.h"
 #include "sim/node/traits.h"
 #include "sim/random/recording.h"
@@ -23,7 +25,6 @@
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/progress_bar.h"
-#include "tools/command/cli/screenful.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/artifact.h"
@@ -40,6 +41,7 @@
 #include "tools/command/report/origin.h"
 #include "tools/command/report/report.h"
 #include "tools/command/report/scope.h"
+#include "tools/command/report/wording.h"
 #include "tools/command/runner/other_rafts.h"
 #include "tools/command/runner/runner.h"
 #include "tools/command/subcommands/explain/explain_mermaid.h"
@@ -68,14 +70,14 @@ struct explanation {
     struct diagnosis diagnosis; /* The cause, in the node's source code. */
     /* Notes on scenario parts that tested nothing; none for a saved failure. */
     struct sim_remarks remarks;
+    struct sim_expectations expectations;
+    struct sim_tables tables; /* Those of the failure. */
 };
 
-/* Takes the report of a stall from the run, before that is freed. */
-struct stall_inspector {
+/* Takes the tables from the run, before that is freed. */
+struct table_inspector {
     struct runner_inspector base;
-    bool all;
-    bool stalls; /* Whether `report` is filled in. */
-    struct sim_stall_report report;
+    struct explanation *explanation;
 };
 
 static const char *const formats[] = {
@@ -100,9 +102,8 @@ static const struct option_row options[] = {
      OPTION_FIELD(struct explanation, all),
      .help = "Print every step found on the way to the violation, not only the "
              "nearest ones, every thread that waits, and more of the lines "
-             "that were printed before a client program's finding. For a "
-             "stall, print the whole report, and the faults and leaders of "
-             "its time. With "
+             "that were printed before a client program's finding. Print "
+             "the tables of a stall in full. With "
              "--step, print the whole logs."},
     {.name = "step",
      .value = "N",
@@ -143,6 +144,19 @@ notes_of_finding(const struct explanation *explanation)
     return result->violated && result->violation.property == SIM_CLIENT_PROGRAMS
                ? program_notes(explanation->subject.runner.simulation.node_type)
                : NULL;
+}
+
+/* Returns what the functions of a run's report need to print parts of it. */
+static struct report report_of(const struct explanation *explanation)
+{
+    const struct subject *subject = &explanation->subject;
+    return (struct report){.path = subject->path,
+                           .scenario = subject->scenario,
+                           .outcome = &explanation->outcome,
+                           .expectations = &explanation->expectations,
+                           .source = &subject->source,
+                           .tables = &explanation->tables,
+                           .is_quiet = true};
 }
 
 static void print_heading(const char *title, FILE *out)
@@ -225,13 +239,15 @@ static void print_headline(const struct explanation *explanation, FILE *out)
 }
 
 /* Prints the violation, and the property's text unless a rule explains it. */
-static void print_violation(const struct runner_outcome *outcome,
+static void print_violation(const struct explanation *explanation,
                             const struct sim_why_story *narrative, FILE *out)
 {
-    const struct sim_violation *violation = &outcome->result.violation;
-    struct sim_phrase title =
-        sim_phrase("What was violated, in step %" PRIu64, violation->step);
-    print_paragraph(title.text, violation->text, out);
+    const struct sim_violation *violation =
+        &explanation->outcome.result.violation;
+    const struct report report = report_of(explanation);
+    print_heading("What was violated", out);
+    report_print_violation(&report, out);
+    wording_print_table(&explanation->tables.parts[SIM_TABLES_READ], out);
     if (narrative->rule == NULL ||
         (narrative->has_breach && !narrative->breach_on_path)) {
         print_paragraph("The property says",
@@ -257,6 +273,21 @@ static void print_last_steps(const struct explanation *explanation, FILE *out)
     free(steps);
 }
 
+/* An expectation adds nothing if a violation came before it was due, or if it
+ * only repeats the broken rule, which is the last miss. */
+static bool has_miss_of_its_own(const struct sim_result *result)
+{
+    for (uint32_t i = 0; i < result->n_unmet; i++) {
+        bool is_redundant =
+            result->violated ? result->unmet_kinds[i] == SIM_UNMET_CUT_SHORT
+                             : result->rule != NULL && i + 1 == result->n_unmet;
+        if (!is_redundant) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void print_narrative(const struct explanation *explanation,
                             const struct sim_why_story *narrative, FILE *out)
 {
@@ -272,14 +303,17 @@ static void print_narrative(const struct explanation *explanation,
         print_last_steps(explanation, out);
     }
     if (result->violated) {
-        print_violation(&explanation->outcome, narrative, out);
+        print_violation(explanation, narrative, out);
     } else if (is_contract) {
         print_paragraph(result->headline[0] != '\0'
                             ? result->headline
                             : "The node broke its contract with the simulator",
                         result->contract, out);
     }
-    report_print_unmet(&explanation->outcome, out);
+    if (has_miss_of_its_own(result)) {
+        const struct report report = report_of(explanation);
+        report_print_expectations(&report, out);
+    }
     if (narrative->rule != NULL &&
         (narrative->has_breach || result->violated || !is_contract)) {
         char *rule =
@@ -367,9 +401,9 @@ static void print_title(const struct explanation *explanation,
     terminal_print(out, TERMINAL_TITLE, input_name(subject->path));
     fprintf(out, ", seed %" PRIu64, subject->runner.simulation.seed);
     report_end_verdict(&subject->runner, out);
-    if (subject->scenario->description != NULL && with_description) {
-        terminal_wrap(out, subject->scenario->description, 2,
-                      terminal_width(out));
+    if (with_description) {
+        const struct report report = report_of(explanation);
+        report_print_description(&report, out);
     }
     print_missing_features(subject, out);
     implementation_print_guesses(
@@ -428,49 +462,52 @@ static void print_ending(const struct explanation *explanation, FILE *out)
     free(repeat);
 }
 
-/* Returns the rows that the title, the headline and the last line leave. */
-static unsigned rows_for_stall(const struct explanation *explanation, FILE *out)
+static bool has_events(const struct sim_tables *tables)
 {
-    struct output_capture frame;
-    output_capture_begin(&frame);
-    print_title(explanation, false, frame.file);
-    print_headline(explanation, frame.file);
-    print_ending(explanation, frame.file);
-    char *text = output_capture_end(&frame);
-    unsigned taken = screenful_rows(text, terminal_width(out));
-    free(text);
-    return taken < EXPLAIN_STALL_ROWS ? EXPLAIN_STALL_ROWS - taken : 0;
+    return tables->parts[SIM_TABLES_EVENTS].n_columns > 0;
 }
 
 static void print_stall(struct explanation *explanation,
-                        const struct sim_why_story *narrative,
-                        const struct sim_stall_report *report, FILE *out)
+                        const struct sim_why_story *narrative, FILE *out)
 {
-    char *rule =
-        narrative->has_breach ? describe_rule(narrative, true, false) : NULL;
-    const struct explained_stall stall = {
-        .violation = explanation->outcome.result.violation.text,
-        .rule = rule,
-        .report = report,
-        .diagnosis = &explanation->diagnosis,
-        .all = explanation->all};
+    const struct sim_result *result = &explanation->outcome.result;
+    const struct report report = report_of(explanation);
+    char *rule = narrative->has_breach
+                     ? describe_rule(narrative, result->violated, false)
+                     : NULL;
+    const struct explained_stall stall = {.rule = rule,
+                                          .tables = &explanation->tables,
+                                          .diagnosis = &explanation->diagnosis,
+                                          .all = explanation->all};
     if (!explanation->all) {
         diagnosis_shorten_source(&explanation->diagnosis);
     }
     print_headline(explanation, out);
-    explain_print_stall(&stall, rows_for_stall(explanation, out), out);
+    if (result->violated) {
+        report_print_violation(&report, out);
+    }
+    /* The stall itself is a miss of "progress_within", which needs no row. */
+    if (result->n_unmet > 0) {
+        report_print_expectations(&report, out);
+    }
+    if (!result->violated && result->n_unmet > 1) {
+        const char *pointer = result->unmet[sim_first_miss(result)].pointer;
+        fprintf(out, "\n  The tables are about %s.\n",
+                wording_of_pointer(pointer).text);
+    }
+    explain_print_stall(&stall, out);
     if (explanation->all && narrative->told) {
         explain_print_table(narrative, NULL, true, out);
     }
     free(rule);
 }
 
-/* `stall` is NULL unless the run has stalled. */
 static void explain_as_text(struct explanation *explanation,
-                            const struct sim_why_story *narrative,
-                            const struct sim_stall_report *stall, FILE *out)
+                            const struct sim_why_story *narrative, FILE *out)
 {
-    bool is_short = stall != NULL && !explanation->all;
+    bool is_stall = has_events(&explanation->tables);
+    bool is_short =
+        is_stall && explanation->outcome.result.violated && !explanation->all;
     print_title(explanation, !is_short, out);
     if (narrative == NULL) {
         print_no_failure(explanation, out);
@@ -478,8 +515,8 @@ static void explain_as_text(struct explanation *explanation,
         return;
     }
 
-    if (stall != NULL) {
-        print_stall(explanation, narrative, stall, out);
+    if (is_stall) {
+        print_stall(explanation, narrative, out);
     } else {
         print_narrative(explanation, narrative, out);
         print_code_diagnosis(explanation, out);
@@ -512,14 +549,26 @@ static enum exit_code exit_code_of(const struct sim_result *result)
                : EXIT_UNEXPECTED;
 }
 
-static void take_stall(struct runner_inspector *base,
-                       const struct sim_simulation *simulation,
-                       const struct sim_why_story *story)
+/* The list of steps has exact times, so tables beside it have them too. */
+static void take_tables(struct runner_inspector *base,
+                        const struct sim_simulation *simulation,
+                        const struct sim_why_story *story)
 {
-    struct stall_inspector *self = (struct stall_inspector *)base;
+    struct explanation *explanation =
+        ((struct table_inspector *)base)->explanation;
+    const struct sim_result *result = &explanation->outcome.result;
+    bool has_steps =
+        explanation->all ||
+        (result->violated &&
+         !sim_simulation_symptom(simulation, SIM_OBSTACLE_TO_PROGRESS).stalls);
+    const struct sim_tables_form form = {
+        explanation->all ? SIM_TABLES_ALL : SIM_TABLES_USUAL,
+        has_steps ? SIM_EXACT_DECIMALS : SIM_USUAL_DECIMALS};
     (void)story;
-    self->stalls =
-        sim_simulation_report_stall(simulation, self->all, &self->report);
+    explanation->tables = sim_simulation_tables(simulation, form);
+    if (explanation->tables.decimals == 0) {
+        explanation->tables.decimals = SIM_EXACT_DECIMALS;
+    }
 }
 
 static enum exit_code explain(struct isolated_work *self)
@@ -532,9 +581,10 @@ static enum exit_code explain(struct isolated_work *self)
     progress_bar_start(&bar);
     subject->runner.remarks =
         subject->artifact.scenario == NULL ? &explanation->remarks : NULL;
-    struct stall_inspector stall = {{take_stall}, .all = explanation->all};
+    struct table_inspector inspector = {{take_tables}, explanation};
     struct runner_options inspected = subject->runner;
-    inspected.inspector = &stall.base;
+    inspected.inspector = &inspector.base;
+    inspected.expectations = &explanation->expectations;
     bool is_explained = runner_explain(subject->scenario, &inspected, &bar,
                                        explanation->all ? 0 : DEFAULT_MAX_LINES,
                                        &explanation->outcome, &narrative);
@@ -551,15 +601,13 @@ static enum exit_code explain(struct isolated_work *self)
         if (is_explained) {
             sim_why_story_free(&narrative);
         }
-        sim_stall_report_clear(&stall.report);
         diagnosis_clear(&explanation->diagnosis);
         return EXIT_BAD_INPUT;
     }
     const struct sim_why_story *shown = is_explained ? &narrative : NULL;
     switch (explanation->format) {
     case AS_TEXT:
-        explain_as_text(explanation, shown, stall.stalls ? &stall.report : NULL,
-                        stdout);
+        explain_as_text(explanation, shown, stdout);
         break;
     case AS_JSON:
         explain_as_json(explanation, shown, stdout);
@@ -573,7 +621,6 @@ static enum exit_code explain(struct isolated_work *self)
     if (is_explained) {
         sim_why_story_free(&narrative);
     }
-    sim_stall_report_clear(&stall.report);
     diagnosis_clear(&explanation->diagnosis);
     return exit_code_of(&explanation->outcome.result);
 }
@@ -655,6 +702,8 @@ static enum exit_code cmd_explain(const struct command_line *line)
     }
     subject_clear(subject);
     sim_remarks_clear(&explanation->remarks);
+    sim_expectations_clear(&explanation->expectations);
+    sim_tables_clear(&explanation->tables);
     return code;
 }
 

@@ -28,13 +28,12 @@ static const struct help_line description[] = {
      "step."},
     {NULL,
      "If the cluster made no progress, there is no step to walk back from. "
-     "The report of such a stall has at most 50 lines. It shows the active "
-     "faults, the state of each node, what the nodes did and failed to do, the "
-     "messages that repeat, and the last steps that changed something. It "
+     "Tables then show how the stall began, the state and the members of each "
+     "node, its timers and requests, and the messages of each link. The report "
      "cites a rule only if a node broke it."},
-    {NULL, "If expectations of the scenario were missed, it prints the faults, "
-           "leaders and members of that time. After each expectation it says "
-           "what the nodes did, and which settings limited them."},
+    {NULL,
+     "If expectations of the scenario were missed, it prints the same "
+     "tables about the time of one of them. --json has the tables of each."},
     {NULL,
      "All of that is observed from outside, so it works for every Raft. For "
      "one in Python or Go, the run is then repeated, and the state is read "
@@ -94,9 +93,9 @@ static const struct help_line json_output[] = {
     {"run_steps, run_time_us", "how long the run was: \"steps\" and "
                                "\"virtual_time_us\" of 'raftsim run --json'"},
     {"property", "what the violated property promises, or null"},
-    {"unmet",
-     "each item can have \"in_the_way\": what was seen in its time; and "
-     "\"cut_short\" if the run ended before it was due"},
+    {"unmet", "each item can have \"in_the_way\": the tables about its time, "
+              "as text; and "
+              "\"cut_short\" if the run ended before it was due"},
     {"in_the_way", "the same for a cluster that makes no progress"},
     {"traced", "whether a way back was found; if not, \"steps\" has at most "
                "the step of the violation"},
@@ -115,9 +114,9 @@ static const struct help_line json_output[] = {
      "what 'raftsim test' and 'raftsim view' show too; any key may be missing. "
      "The \"step\" and \"node\" to blame, the \"rule\", a \"headline\", and "
      "whether the failure was traced back to it (\"led_there\"). "
-     "A stall has its \"clue\" with the same sentences, and an \"exchange\" if "
-     "one "
-     "kind of request keeps failing. If that is answered wrongly, and no rule "
+     "A stall has its \"clue\" with its tables as text, and an \"exchange\" if "
+     "one kind of request keeps failing. If that is answered wrongly, and no "
+     "rule "
      "is to blame, the step is that of the last answer. "
      "\"statement\" is a place, and says \"what\" it did, as the protocol of "
      "programs names that, also as a \"text\", in which \"step\" it ran, and "

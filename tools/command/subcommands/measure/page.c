@@ -40,7 +40,7 @@ static void put_and_free(struct page *page, const char *before, char *text,
 static void put_count(struct page *page, const char *before, uint64_t count,
                       const char *after)
 {
-    put_text(page, before, report_with_commas(count).text, after);
+    put_text(page, before, sim_with_commas(count).text, after);
 }
 
 static void put_row_label(struct page *page, const struct row *row)

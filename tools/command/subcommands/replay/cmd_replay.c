@@ -12,19 +12,23 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "sim/expect/listing.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/option_types.h"
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/output.h"
+#include "tools/command/cli/progress_bar.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/cli/text_file.h"
+#include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/debug.h"
 #include "tools/command/failure/failure.h"
+#include "tools/command/failure/guilty_place.h"
 #include "tools/command/failure/isolation.h"
 #include "tools/command/failure/post_mortem.h"
 #include "tools/command/failure/replay.h"
@@ -32,6 +36,7 @@
 #include "tools/command/load/node.h"
 #include "tools/command/process/child.h"
 #include "tools/command/process/pool.h"
+#include "tools/command/program/launch.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/origin.h"
@@ -91,6 +96,32 @@ static void print_result(const struct replayer *replaying, const char *path,
                  stdout);
 }
 
+static void print_edit_warning(const struct diagnosis *diagnosis)
+{
+    if (diagnosis_warns_of_edit(diagnosis)) {
+        terminal_wrap(stdout, diagnosis->hint, 2, terminal_width(stdout));
+    }
+}
+
+/* A fix that was not built still fails. As in `explain`, only the sources of
+ * the failure are compared with the build, so they have to be found first. */
+static void warn_of_edits(const struct artifact *artifact,
+                          const struct report *report)
+{
+    const struct sim_result *result = &report->outcome->result;
+    const char *node = report->options->node;
+    if (node_is_builtin(node) || launch_kind_of(node) == LAUNCH_PYTHON ||
+        result->is_silent) {
+        return;
+    }
+
+    fflush(stdout);
+    struct diagnosis diagnosis = guilty_place_diagnose(
+        artifact->scenario, report->options, report->outcome);
+    print_edit_warning(&diagnosis);
+    diagnosis_clear(&diagnosis);
+}
+
 static void print_report(const struct replayer *replaying, const char *path,
                          const struct artifact *artifact,
                          const struct replay *replay, struct report *report)
@@ -103,9 +134,25 @@ static void print_report(const struct replayer *replaying, const char *path,
     if (!replaying->is_brief) {
         report_print(report, stdout);
     }
+    const char *message = report->outcome->is_too_slow
+                              ? RUNNER_TOO_SLOW
+                              : failure_message(&report->outcome->result);
     print_result(replaying, path, artifact, replay,
-                 replay->differs ? ""
-                                 : failure_message(&report->outcome->result));
+                 replay->differs ? "" : message);
+    if (replay->end == REPLAY_SAME && !replay->differs) {
+        warn_of_edits(artifact, report);
+    }
+}
+
+static struct progress_bar new_bar(const struct replayer *replaying)
+{
+    struct progress_bar bar;
+    if (replaying->request.json) {
+        progress_bar_start(&bar);
+    } else {
+        progress_bar_start_with_lines(&bar);
+    }
+    return bar;
 }
 
 /* Tries other seeds if the replay is not conclusive, saves a failure that they
@@ -116,11 +163,12 @@ static void search_and_count(const struct replayer *replaying, const char *path,
 {
     const struct option_number *runs = &replaying->request.search;
     char *copy = sim_strdup(path);
+    struct progress_bar bar = new_bar(replaying);
     replay_search(artifact, &replaying->runner,
                   runs->given ? &runs->value : NULL, replaying->n_workers,
                   scenario_files_is_stream(path) ? "raftsim-failures"
                                                  : dirname(copy),
-                  replay);
+                  &bar, replay);
     free(copy);
     replay->is_strict = replaying->is_strict;
     if (!program_is_refused(replaying->runner.simulation.node_type)) {
@@ -142,16 +190,21 @@ static enum exit_code replay_artifact(struct replayer *replaying,
                path, failure_print(&artifact->failure, message));
         fflush(stdout);
     }
+    struct sim_expectations expectations = {.items = NULL};
     struct tail tail = {.is_attached = false};
     struct runner_options first = replaying->runner;
     first.tail = program_is_type(first.simulation.node_type) ? &tail : NULL;
     first.is_replay = true;
-    replay_run(artifact, &first, &outcome, &replay);
+    first.expectations = replaying->request.json ? NULL : &expectations;
+    struct progress_bar bar = new_bar(replaying);
+    replay_run(artifact, &first, replaying->request.verbose ? NULL : &bar,
+               &outcome, &replay);
     replaying->runner.simulation = first.simulation;
     if (outcome.trace_error != 0) {
         tail_clear(&tail);
         output_print_error(replaying->request.trace, outcome.trace_error);
         replay_clear(&replay);
+        sim_expectations_clear(&expectations);
         return EXIT_BAD_INPUT;
     }
     char *repeat = quoting_with_node(replaying->program, "replay", path,
@@ -162,6 +215,7 @@ static enum exit_code replay_artifact(struct replayer *replaying,
                             .scenario = artifact->scenario,
                             .options = &first,
                             .outcome = &outcome,
+                            .expectations = first.expectations,
                             .twice = replay.twice,
                             .differs = replay.differs,
                             .difference =
@@ -181,6 +235,7 @@ static enum exit_code replay_artifact(struct replayer *replaying,
         print_report(replaying, path, artifact, &replay, &report);
         code = report_exit_code(&report);
     }
+    sim_expectations_clear(&expectations);
     free(report.last_steps);
     free(explain);
     free(repeat);
@@ -243,6 +298,9 @@ static enum exit_code replay_isolated(struct replayer *replaying,
         free(implementation);
         print_result(replaying, path, artifact, &replay,
                      death_describe(&death, message));
+        if (replaying->is_brief) {
+            print_edit_warning(&death.diagnosis);
+        }
     }
     death_clear(&death);
     return EXIT_BROKEN;

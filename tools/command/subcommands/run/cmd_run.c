@@ -10,6 +10,7 @@
 #include "sim/scenario/scenario.h"
 #include "tools/command/cli/github.h"
 #include "tools/command/cli/help.h"
+#include "tools/command/cli/input.h"
 #include "tools/command/cli/option_types.h"
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/output.h"
@@ -27,6 +28,7 @@
 #include "tools/command/runner/draws.h"
 #include "tools/command/runner/other_rafts.h"
 #include "tools/command/runner/runner.h"
+#include "tools/command/runner/source.h"
 #include "tools/command/subcommands/run/run.h"
 
 /* The longest line of JSON that is written at once, in bytes. */
@@ -184,17 +186,27 @@ static enum exit_code run_file_work(struct isolated_work *self)
                         state->seed);
 }
 
+static struct scenario_source read_source(const struct run_request *request,
+                                          const char *path)
+{
+    size_t size;
+    char *bytes = input_read(path, &size);
+    return bytes != NULL ? scenario_source_of(request, path, bytes, size)
+                         : (struct scenario_source){.edited.bytes = NULL};
+}
+
 static enum exit_code run_file(struct run *run, const char *const *files, int i)
 {
     const uint64_t *seed =
         run->request.seed.given ? &run->request.seed.value : NULL;
-    struct input_text text;
     struct sim_remarks changes = {0};
     struct run_request request = run->request;
     request.changes = &changes;
     run->changes = &changes;
-    char *bytes = run_request_read(&request, files[i], &text.size);
-    text.bytes = bytes;
+    struct scenario_source source = read_source(&request, files[i]);
+    const struct input_text text = source.edited;
+    const char *bytes = text.bytes;
+    run->source = &source;
     struct sim_scenario *scenario =
         bytes == NULL
             ? NULL
@@ -206,7 +218,7 @@ static enum exit_code run_file(struct run *run, const char *const *files, int i)
                                                      "does not fit it"
                                                    : "cannot be read");
         sim_remarks_clear(&changes);
-        free(bytes);
+        scenario_source_clear(&source);
         return runner_is_interrupted() ? EXIT_INTERRUPTED : EXIT_BAD_INPUT;
     }
     enum exit_code code = EXIT_BAD_INPUT;
@@ -225,7 +237,7 @@ static enum exit_code run_file(struct run *run, const char *const *files, int i)
     }
     sim_scenario_free(scenario);
     sim_remarks_clear(&changes);
-    free(bytes);
+    scenario_source_clear(&source);
     return code;
 }
 

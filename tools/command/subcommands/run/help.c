@@ -9,8 +9,8 @@ static const struct help_line description[] = {
      "properties was checked, a hash over every step, and whether the run met "
      "the scenario's expectations."},
     {NULL,
-     "The first violation of a property ends a run. A failed run prints one "
-     "screen: what went wrong, where, and the commands that reproduce and "
+     "The first violation of a property ends a run. A failed run has the same "
+     "layout. It adds what went wrong, and the commands that repeat and "
      "explain it. --details and -v add the rest of the summary, with the last "
      "20 steps before the violation. Client histories are checked at the end "
      "of a run, if nothing was violated before."},

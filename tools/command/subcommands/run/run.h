@@ -14,6 +14,7 @@
 #include "tools/command/report/report.h"
 #include "tools/command/runner/guide.h"
 #include "tools/command/runner/request.h"
+#include "tools/command/runner/source.h"
 #include "tools/command/runner/without.h"
 
 /* The run in progress. It is in memory that a child process shares, so that it
@@ -77,6 +78,7 @@ struct run {
     struct remark_counts *remarks; /* Scenario's untested parts, or NULL. */
     /* What was dropped from the current scenario, or changed in it. */
     const struct sim_remarks *changes;
+    const struct scenario_source *source; /* NULL with many seeds. */
     bool is_single;                /* Whether the command makes only one run. */
     struct duplicates duplicates;  /* Counts of equal failures. */
     struct failure_list *failures; /* Failures to list at the end. */

@@ -10,6 +10,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/remarks.h"
 #include "sim/base/text.h"
+#include "sim/expect/listing.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/quoting.h"
@@ -33,7 +34,7 @@ static bool limits_claim(const struct report *report,
                          const struct sim_remark *remark)
 {
     if (remark->kind == SIM_REMARK_ADAPTED) {
-        return remark_is_of_expectation(remark->pointer) ||
+        return sim_is_expectation(remark->pointer) ||
                remark_is_of_substitute(remark->pointer);
     }
     return remark_counts_prefix(remark->kind)[0] != '\0' ||

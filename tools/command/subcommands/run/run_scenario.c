@@ -11,6 +11,7 @@
 #include "sim/check/checks.h"
 #include "sim/check/survivable.h"
 #include "sim/expect/listing.h"
+#include "sim/explain/tables.h"
 #include "sim/node.h"
 #include "sim/run/double_check.h"
 #include "sim/run/samples.h"
@@ -31,6 +32,7 @@
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/timeline.h"
+#include "tools/command/report/wording.h"
 #include "tools/command/runner/draws.h"
 #include "tools/command/runner/other_rafts.h"
 #include "tools/command/runner/runner.h"
@@ -70,6 +72,19 @@ static bool is_dropped_expectation(const struct sim_remark *remark)
            remark->kind == SIM_REMARK_NOT_CHECKED;
 }
 
+static void add_dropped(const struct sim_remark *change,
+                        struct sim_expectations *expectations)
+{
+    const char *pointer = change->pointer;
+    bool is_below_expect =
+        strncmp(pointer, "/expect/", strlen("/expect/")) == 0;
+    const char *rest = is_below_expect ? pointer + strlen("/expect") : pointer;
+    struct sim_expectation *item =
+        sim_expectations_add(expectations, pointer, rest + 1,
+                             SIM_EXPECTATION_NOT_CHECKED, "%s", change->text);
+    item->name = wording_of_pointer(rest);
+}
+
 /* Adds what the scenario lost before the run to what the run has left out. */
 static void add_changes(const struct sim_remarks *changes,
                         struct sim_remarks *remarks,
@@ -80,10 +95,7 @@ static void add_changes(const struct sim_remarks *changes,
         sim_remarks_add(remarks, change->kind, change->pointer, "%s",
                         change->text);
         if (expectations != NULL && is_dropped_expectation(change)) {
-            sim_expectations_add(expectations, change->pointer,
-                                 change->pointer + strlen("/expect/"),
-                                 SIM_EXPECTATION_NOT_CHECKED, "%s",
-                                 change->text);
+            add_dropped(change, expectations);
         }
     }
 }
@@ -112,6 +124,7 @@ struct one_run {
     struct sim_remarks remarks;
     struct sim_expectations expectations;
     struct sim_samples samples;
+    struct sim_tables tables;
     struct tail tail;
     char *saved_path;
     struct diagnosis diagnosis;
@@ -127,6 +140,7 @@ static void one_run_begin(struct one_run *one, const struct run *run,
     *one = (struct one_run){
         .report = {.path = path,
                    .scenario = scenario,
+                   .source = run->source,
                    .options = &one->options,
                    .outcome = &one->outcome,
                    .remarks = &one->remarks,
@@ -147,7 +161,8 @@ static void one_run_begin(struct one_run *one, const struct run *run,
 
 static void one_run_clear(struct one_run *one)
 {
-    free(one->report.timeline);
+    timeline_free(one->report.timeline);
+    sim_tables_clear(&one->tables);
     free(one->report.last_steps);
     sim_difference_clear(&one->difference);
     sim_remarks_clear(&one->remarks);
@@ -322,8 +337,15 @@ static void repeat_failure(const struct run *run, struct one_run *one)
     } else if (has_failed) {
         report_repeat_failure(report);
     }
-    if (run->mode.repeat == RUN_REPEAT_FULLY && !report->differs) {
+    if (run->mode.repeat != RUN_REPEAT_FULLY || report->differs) {
+        return;
+    }
+    if (run->mode.output == RUN_PRINT_JSON) {
         runner_find_obstacles(report->scenario, &one->options, &one->outcome);
+    } else if (has_failed) {
+        one->tables =
+            runner_find_tables(report->scenario, &one->options, &one->outcome);
+        report->tables = one->tables.decimals > 0 ? &one->tables : NULL;
     }
 }
 

@@ -279,7 +279,7 @@ static enum exit_code load_saved_failure(struct shrinker *command,
         return EXIT_BAD_INPUT;
     }
     command->seed = artifact->seed;
-    command->file = artifact->file;
+    command->file = input_name(artifact->file);
     enum exit_code code = choose_node(command, artifact, path);
     if (code != EXIT_AS_EXPECTED) {
         return code;

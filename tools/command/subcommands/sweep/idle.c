@@ -1,6 +1,7 @@
 /* Reports "idle" scenarios, which a sweep left untested, wholly or in part. */
 #include <stdio.h>
 
+#include "tools/command/cli/input.h"
 #include "tools/command/subcommands/sweep/report.h"
 
 /* Returns whether no seed was run; false if the sweep is split into shards. */
@@ -24,9 +25,9 @@ void sweep_print_idle(const struct sweep_report *report, FILE *out)
         const struct sweep_scenario *scenario = &report->scenarios[i];
         uint64_t runs = ranges_size(&scenario->seeds_run);
         if (has_no_run(report, scenario)) {
-            fprintf(out, "%s: no seed was run\n", scenario->path);
+            fprintf(out, "%s: no seed was run\n", input_name(scenario->path));
         } else if (remark_counts_failed(&scenario->remarks, runs) > 0) {
-            fprintf(out, "%s:\n", scenario->path);
+            fprintf(out, "%s:\n", input_name(scenario->path));
             remark_counts_print(&scenario->remarks, runs, out);
         }
     }

@@ -7,6 +7,7 @@
 #include "sim/base/bisect.h"
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "tools/command/cli/input.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/failure.h"
 
@@ -85,7 +86,7 @@ char *sweep_kept_text(const struct sweep_kept *kept)
 void sweep_kept_print(const struct sweep_kept *kept, FILE *out)
 {
     char *text = sweep_kept_text(kept);
-    fprintf(out, "corpus, %s: %s\n", kept->file, text);
+    fprintf(out, "corpus, %s: %s\n", input_name(kept->file), text);
     free(text);
 }
 

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "sim/base/text.h"
+#include "tools/command/cli/input.h"
 #include "tools/command/failure/duplicates.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"
@@ -41,8 +42,8 @@ static char *ranges_text(const struct ranges *ranges, size_t max_shown)
 void sweep_print_failure(const struct sweep_scenario *scenario,
                          const struct failed_run *failure, FILE *out)
 {
-    fprintf(out, "%s, seed %" PRIu64 ": %s\n", scenario->path, failure->seed,
-            failure->problem);
+    fprintf(out, "%s, seed %" PRIu64 ": %s\n", input_name(scenario->path),
+            failure->seed, failure->problem);
 }
 
 static void print_missing_features(uint32_t lacks, FILE *out)
@@ -67,7 +68,7 @@ static void print_scenario(const struct sweep_report *report, uint32_t number,
     uint64_t runs = ranges_size(&scenario->seeds_run);
     char *seeds = ranges_text(&scenario->seeds_run, MAX_SEED_RANGES);
     bool is_tested = remark_counts_unmet_need(&scenario->remarks) == NULL;
-    fprintf(out, "%s: ", scenario->path);
+    fprintf(out, "%s: ", input_name(scenario->path));
     if (runs == 0) {
         fputs("no seed was run\n", out);
     } else {
@@ -139,7 +140,7 @@ void sweep_print_summary(const struct sweep_report *report,
         remark_counts_print_caveats(
             &report->scenarios[i].remarks,
             ranges_size(&report->scenarios[i].seeds_run),
-            report->scenarios[i].path, out);
+            input_name(report->scenarios[i].path), out);
     }
     print_unlisted(report, summary, &duplicates, out);
     sweep_print_causes(report, out);
@@ -202,8 +203,8 @@ void sweep_print_missing(const struct sweep_report *report, FILE *out)
         sweep_report_missing(report, &report->scenarios[i], &missing);
         char *seeds = ranges_text(&missing, MAX_SEED_RANGES);
         if (missing.count > 0) {
-            fprintf(out, "%s: not run: seeds %s\n", report->scenarios[i].path,
-                    seeds);
+            fprintf(out, "%s: not run: seeds %s\n",
+                    input_name(report->scenarios[i].path), seeds);
         }
         free(seeds);
         ranges_clear(&missing);

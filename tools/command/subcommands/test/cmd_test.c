@@ -302,7 +302,8 @@ static enum exit_code run_and_report(struct test *test)
     progress_bar_clear(&test->bar);
     if (!test->verbose) {
         test_print_short_causes(verdict, program, test->request.quiet, out);
-        if (test_n_failing_causes(verdict) > 0 && !test->request.quiet &&
+        /* One cause is usually that of the last edit, and is simply fixed. */
+        if (test_n_failing_causes(verdict) > 1 && !test->request.quiet &&
             !reference_is_given(&test->reference)) {
             known_print_advice(out);
         }

@@ -29,6 +29,7 @@
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/failed_run.h"
 #include "tools/command/failure/failure.h"
+#include "tools/command/failure/identity.h"
 #include "tools/command/failure/timeouts.h"
 #include "tools/command/jobs/driver.h"
 #include "tools/command/jobs/plan.h"
@@ -51,10 +52,11 @@
 /* With a budget of time, shrinking one cause takes at most this long. */
 #define MAX_SHRINK_US UINT64_C(30000000)
 
-/* With --runs alone, shrinking is limited to this many runs, so that its result
- * does not depend on the machine. A program is a node in a process. */
-#define SHRINK_RUNS_OF_PROGRAM 400u
-#define SHRINK_RUNS_OF_LIBRARY 30000u
+/* Shrinking one cause is limited to this many runs, so that the verdict comes
+ * soon after the search, and does not depend on the machine. `raftsim shrink`
+ * goes further. A program is a node in a process. */
+#define SHRINK_RUNS_OF_PROGRAM 32u
+#define SHRINK_RUNS_OF_LIBRARY 3000u
 
 /* A command that is bounded by runs has hung if it takes this long. */
 #define HUNG_US UINT64_C(600000000)
@@ -344,7 +346,6 @@ static void shrink(struct test *test, struct finding_example *example,
     const struct sim_phrase runs = sim_phrase(
         "--runs=%u", program_is_type(test->type) ? SHRINK_RUNS_OF_PROGRAM
                                                  : SHRINK_RUNS_OF_LIBRARY);
-    const char *by_runs = test->time_us == 0 ? runs.text : NULL;
     const struct sim_quantity time = sim_duration(time_us);
     const struct sim_phrase jobs =
         sim_phrase("%" PRIu32, test->workers.n_workers);
@@ -352,9 +353,9 @@ static void shrink(struct test *test, struct finding_example *example,
     if (time_us >= MIN_SHRINK_US &&
         (mkdir(folder, 0777) == 0 || errno == EEXIST)) {
         char *path = failed_run_path_in(&example->run, folder, ".json");
-        const char *argv_start[] = {"shrink", "--json",  "--jobs",   jobs.text,
-                                    "--time", time.text, "--output", path,
-                                    by_runs,  NULL};
+        const char *argv_start[] = {"shrink",  "--json",  "--jobs",   jobs.text,
+                                    "--time",  time.text, "--output", path,
+                                    runs.text, NULL};
         uint64_t began_us = wall_clock_us();
         char *output = run_subcommand(test, argv_start, example->run.saved_path,
                                       time_us + GRACE_US, "shrinking");
@@ -376,17 +377,115 @@ static void shrink(struct test *test, struct finding_example *example,
     free(folder);
 }
 
+/* Returns whether `explain` blames the same rule and the same place for the
+ * shrunk scenario as for the example. */
+static bool blames_same_place(struct test *test,
+                              const struct finding_example *example)
+{
+    const struct diagnosis *own = &example->diagnosis;
+    if (!own->led_there || own->rule == NULL) {
+        return false;
+    }
+    const struct identity cause = identity_of_breach(own);
+    if (identity_is_ambiguous(&cause)) {
+        return false;
+    }
+
+    char *output =
+        run_subcommand(test, (const char *[]){"explain", "--json", NULL},
+                       example->shrunk, UINT64_MAX, "explaining");
+    cJSON *result = parse_last_line(output);
+    struct diagnosis shrunk = diagnosis_read(result);
+    bool is_same = shrunk.led_there && shrunk.rule != NULL;
+    if (is_same) {
+        const struct identity other = identity_of_breach(&shrunk);
+        is_same = identity_compare(&cause, &other) == 0;
+    }
+    diagnosis_clear(&shrunk);
+    cJSON_Delete(result);
+    free(output);
+    return is_same;
+}
+
+/* Shrinking keeps the failed check, and the place of a crash. Any other failure
+ * can turn into another defect that fails the same check, as stalls often do.
+ */
+static bool keeps_cause(struct test *test, const struct finding *finding)
+{
+    return finding->example.shrunk != NULL &&
+           (finding->id.site[0] != '\0' || finding->id.is_crash ||
+            blames_same_place(test, &finding->example));
+}
+
 static void draw(struct test *test, struct finding_example *example)
 {
     char *path = failed_run_path_in(&example->run, test->pages, ".html");
     const char *argv_start[] = {"view", "--output", path, NULL};
-    const char *file =
-        example->shrunk != NULL ? example->shrunk : example->run.saved_path;
     char *output =
-        run_subcommand(test, argv_start, file, UINT64_MAX, "drawing failures");
+        run_subcommand(test, argv_start, test_file_to_examine(example),
+                       UINT64_MAX, "drawing failures");
     example->page = output != NULL ? sim_strdup(path) : NULL;
     free(output);
     free(path);
+}
+
+/* --- advice --------------------------------------------------------------- */
+
+static const char *advice_for(const struct test *test,
+                              const struct test_topic *topic)
+{
+    if (program_is_type(test->type)) {
+        return topic->program_advice;
+    }
+    return topic->own_step_advice != NULL && !test->plan.target.is_library
+               ? topic->own_step_advice
+               : topic->adapter_advice;
+}
+
+/* `setting` is a further value of --set, or NULL. */
+static bool passes_without_faults(struct test *test,
+                                  const struct finding_example *example,
+                                  const char *setting)
+{
+    struct strvec argv = {0};
+    strvec_add_words(&argv, (const char *[]){"run", "--portable", "--json",
+                                             "--brief", NULL});
+    strvec_add(&argv, "--seed=%" PRIu64, example->run.seed);
+    if (test->verdict.election_timeout_us > 0) {
+        strvec_add(&argv, "--election-timeout=%s",
+                   sim_duration(test->verdict.election_timeout_us).text);
+    }
+    for (size_t i = 0; i < test->request.set.count; i++) {
+        strvec_add(&argv, "--set=%s", test->request.set.items[i]);
+    }
+    strvec_add(&argv, "--set=faults=null");
+    strvec_add(&argv, "--set=nemeses=null");
+    if (setting != NULL) {
+        strvec_add(&argv, "--set=%s", setting);
+    }
+
+    char *path = test_plan_path(&test->plan, example->topic, example->scenario);
+    char *output = run_subcommand(test, (const char *const *)argv.items, path,
+                                  node_run_timeout_us(test->type),
+                                  "trying it without faults");
+    bool passes = output != NULL;
+    free(output);
+    free(path);
+    strvec_free(&argv);
+    return passes;
+}
+
+/* A topic can find any defect, so its advice needs evidence. */
+static void add_advice(struct test *test, struct finding *cause)
+{
+    struct finding_example *example = &cause->example;
+    const struct test_topic *topic = &test_topics[example->topic];
+    const char *advice = advice_for(test, topic);
+    if (advice != NULL && !passes_without_faults(test, example, NULL) &&
+        passes_without_faults(test, example, topic->control)) {
+        failed_run_set(&example->text,
+                       sim_format("%s %s", example->text, advice));
+    }
 }
 
 /* --- all findings --------------------------------------------------------- */
@@ -408,10 +507,13 @@ static void shrink_all(struct test *test)
         n_left += needs_shrinking(test, &verdict->findings.items[i]) ? 1 : 0;
     }
     for (size_t i = 0; i < verdict->findings.count && n_left > 0; i++) {
-        if (needs_shrinking(test, &verdict->findings.items[i])) {
+        struct finding *finding = &verdict->findings.items[i];
+        if (needs_shrinking(test, finding)) {
             /* A tenth is left for its start and its end. */
-            shrink(test, &verdict->findings.items[i].example,
+            shrink(test, &finding->example,
                    test_left_us(test) / n_left / 10 * 9);
+            finding->example.shrinking.has_same_cause =
+                keeps_cause(test, finding);
             n_left--;
         }
     }
@@ -515,6 +617,12 @@ bool test_explain_findings(struct test *test)
     good =
         tracer_save_failing(&tracer.base, findings, test->request.failures) &&
         good;
+    for (size_t i = 0; i < findings->count; i++) {
+        if (findings->items[i].fails &&
+            is_saved_cause(test, &findings->items[i])) {
+            add_advice(test, &findings->items[i]);
+        }
+    }
     /* Without a budget, this takes no time from shrinking. */
     test->time_us += test->has_budget ? 0 : wall_clock_us() - began_us;
     return good;

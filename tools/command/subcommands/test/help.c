@@ -61,11 +61,12 @@ static const struct help_line description[] = {
      "kind of stall, or else the check that failed. In a long search, the "
      "first failure is printed at once, on standard error. After the "
      "search, each cause is saved and printed, and then shrunk. The "
-     "worst one comes last: its sentence, its guilty line if it is known "
+     "worst one comes first: its sentence, its guilty line if it is known "
      "('raftsim help explain'), and the command to type next."},
     {NULL, "Every failure is explained, even after the time is up. Shrinking "
-           "takes up to 30 seconds for each cause, or up to ten minutes with "
-           "--runs. On a terminal, a bar shows its progress."},
+           "takes at most 32 runs for each cause of a program, and 3,000 for a "
+           "library. 'raftsim shrink' goes further. On a terminal, a bar shows "
+           "its progress."},
     {NULL,
      "Before shrinking, each saved failure gets its rate, by which 'replay' "
      "can confirm a fix: up to 150 other seeds of its scenario run, until 5 "

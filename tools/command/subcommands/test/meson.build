@@ -9,6 +9,7 @@ command_sources += files(
   'screen_cause.c',
   'screen_caveats.c',
   'screen_end.c',
+  'screen_list.c',
   'screen_properties.c',
   'screen_short.c',
   'screen_source.c',

@@ -164,6 +164,9 @@ static void add_cause(struct sim_text *html, const struct test_verdict *verdict,
     html_add_text(html, ": ", failure_check_name(&cause->id), "</p>\n");
     html_add_text(html, "<h2>", finding_title(cause), "</h2>\n");
     html_add_text(html, "<p>", cause->example.text, "</p>\n");
+    if (test_tables_of(cause) != NULL) {
+        html_add_text(html, "<pre>", test_tables_of(cause), "</pre>\n");
+    }
     struct sim_text standing = {0};
     known_add_standing(&standing, cause);
     flush_text(html, "<p>", &standing, "</p>\n");

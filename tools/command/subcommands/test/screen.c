@@ -8,6 +8,7 @@
 
 #include "sim/base/memory.h"
 #include "tools/command/causes/known.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/report.h"
 #include "tools/command/runner/request.h"
@@ -17,7 +18,7 @@
 
 void test_add_count(struct sim_text *text, uint64_t count, const char *noun)
 {
-    sim_text_add(text, "%s %s%s", report_with_commas(count).text, noun,
+    sim_text_add(text, "%s %s%s", sim_with_commas(count).text, noun,
                  count == 1 ? "" : "s");
 }
 
@@ -108,7 +109,8 @@ void test_print(const struct test_verdict *verdict, const char *program,
     known_print_notes(&verdict->findings, out);
     test_add_why_undecided(&text, verdict);
     test_print_paragraph(&text, 0, out);
-    struct test_last_line end = test_last_line_of(verdict, SIZE_MAX);
+    test_print_list(verdict, false, out);
+    struct test_last_line end = test_last_line_of(verdict, terminal_width(out));
     test_print_last_line(&end, out);
     test_last_line_clear(&end);
 }

@@ -38,6 +38,27 @@ void test_print_short_causes(const struct test_verdict *verdict,
 void test_print_short_rest(const struct test_verdict *verdict,
                            const char *program, bool is_quiet, FILE *out);
 
+/* These return whether a baseline or another build has shown the cause to be
+ * old, or to be new. Without those, it is neither. */
+bool test_is_old(const struct finding *cause);
+bool test_is_new(const struct finding *cause);
+
+/* Prints a row for each cause, the failing ones first: whether it is new, its
+ * label, its place and its title. With `only_failing`, the others have none. */
+void test_print_list(const struct test_verdict *verdict, bool only_failing,
+                     FILE *out);
+
+/* Returns the shrunk scenario if its cause is known to be the example's, and
+ * otherwise the saved failure, which may be NULL. */
+const char *test_file_to_examine(const struct finding_example *example);
+
+/* Prints the paragraph that says what failed. */
+void test_print_description(const struct finding *cause, FILE *out);
+
+/* Returns the tables of a stall as lines, or NULL. The second prints them. */
+const char *test_tables_of(const struct finding *cause);
+void test_print_tables(const struct finding *cause, FILE *out);
+
 /* Prints a cause with the Raft's source lines, but without its saved files. */
 void test_print_preview(const struct test_verdict *verdict,
                         const struct finding *cause, const char *program,

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "sim/rules/rules.h"
 #include "tools/command/causes/findings.h"
@@ -12,6 +13,7 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failure.h"
+#include "tools/command/report/wording.h"
 #include "tools/command/runner/request.h"
 #include "tools/command/subcommands/test/screen.h"
 #include "tools/command/verdict/topics.h"
@@ -41,14 +43,20 @@ static const char *text_of_rule(const char *name)
                : "";
 }
 
+const char *test_file_to_examine(const struct finding_example *example)
+{
+    return example->shrunk != NULL && example->shrinking.has_same_cause
+               ? example->shrunk
+               : example->run.saved_path;
+}
+
 char *test_command_for(const struct test_verdict *verdict,
                        const struct finding_example *example,
                        const char *program, const char *command)
 {
     const struct run_request request = {.node = verdict->node};
-    return run_request_command(
-        &request, program, command,
-        example->shrunk != NULL ? example->shrunk : example->run.saved_path);
+    return run_request_command(&request, program, command,
+                               test_file_to_examine(example));
 }
 
 char *test_repeat_command(const struct test_verdict *verdict,
@@ -195,6 +203,42 @@ char *test_warning(const struct finding *finding)
         finding->id.rule, finding->example.text);
 }
 
+void test_print_description(const struct finding *cause, FILE *out)
+{
+    const struct finding_example *example = &cause->example;
+    /* The text of a stall gets the form of the times in its tables. */
+    char *text = example->diagnosis.clue != NULL
+                     ? wording_for_screen(example->text, SIM_USUAL_DECIMALS)
+                     : sim_strdup(example->text);
+    terminal_wrap(out, text, INDENT, terminal_width(out));
+    free(text);
+}
+
+const char *test_tables_of(const struct finding *cause)
+{
+    const char *clue = cause->example.diagnosis.clue;
+    /* In the report of an earlier release, the text ends with the clue. */
+    return clue != NULL && strstr(cause->example.text, clue) == NULL ? clue
+                                                                     : NULL;
+}
+
+void test_print_tables(const struct finding *cause, FILE *out)
+{
+    if (test_tables_of(cause) == NULL) {
+        return;
+    }
+    char *tables = sim_strdup(test_tables_of(cause));
+    terminal_make_plain(tables, TERMINAL_LINES);
+    fputc('\n', out);
+    for (const char *line = tables; *line != '\0';) {
+        size_t size = strcspn(line, "\n");
+        fprintf(out, "%*s%.*s\n", size > 0 ? (int)INDENT : 0, "", (int)size,
+                line);
+        line += size + (line[size] == '\n');
+    }
+    free(tables);
+}
+
 void test_print_cause(const struct test_verdict *verdict,
                       const struct finding *cause, const char *program,
                       FILE *out)
@@ -219,8 +263,7 @@ void test_print_cause(const struct test_verdict *verdict,
         terminal_print(out, TERMINAL_TITLE, cause->example.run.headline);
         fputc('\n', out);
     }
-    sim_text_put(&text, cause->example.text);
-    test_print_paragraph(&text, INDENT, out);
+    test_print_description(cause, out);
     known_print_standing(cause, INDENT, out);
     diagnosis_print_cause(diagnosis, INDENT, out);
     if (rule != NULL && !cause->is_allowed) {
@@ -233,6 +276,7 @@ void test_print_cause(const struct test_verdict *verdict,
     diagnosis_print_shared(diagnosis, out);
     diagnosis_print_threads(diagnosis, false, out);
     diagnosis_print_printed(diagnosis, SIZE_MAX, out);
+    test_print_tables(cause, out);
     for (size_t i = 0; i < verdict->findings.count; i++) {
         const struct finding *other = &verdict->findings.items[i];
         if (other != cause && test_cause_of(verdict, other) == cause) {

@@ -130,6 +130,18 @@ static void add_untested_notes(struct test_last_line *end,
     }
 }
 
+static bool are_all_new(const struct test_verdict *verdict)
+{
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        const struct finding *finding = &verdict->findings.items[i];
+        if (test_is_cause(verdict, finding) && finding->fails &&
+            !test_is_new(finding)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 struct test_last_line test_last_line_of(const struct test_verdict *verdict,
                                         size_t width)
 {
@@ -140,7 +152,8 @@ struct test_last_line test_last_line_of(const struct test_verdict *verdict,
         .word = label.word, .style = label.style, .width = width};
     sim_text_put(&end.line, ": ");
     if (failures > 0) {
-        test_add_count(&end.line, failures, "cause");
+        test_add_count(&end.line, failures,
+                       are_all_new(verdict) ? "new cause" : "cause");
         sim_text_put(&end.line, " in ");
     }
     test_add_count(&end.line, test_verdict_runs(verdict), "run");

@@ -1,6 +1,5 @@
-/* Prints the short verdict of `raftsim test`, which fits on one screen. A
- * failed test ends with its worst cause (defect), so that this stays in sight.
- */
+/* Prints the short verdict of `raftsim test`. A failed test begins with its
+ * worst cause (defect), and ends with a list if there are several. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -98,20 +97,9 @@ static void print_briefly(const struct screen *screen,
     const struct finding_example *example = &cause->example;
     const struct diagnosis_location *location =
         diagnosis_first_location(&example->diagnosis);
-    if (cause->is_old_deviation && !cause->is_allowed) {
-        const struct test_label *label =
-            &test_labels[screen->verdict->has_baseline ? TEST_KNOWN : TEST_OLD];
-        terminal_print(out, label->style, label->word);
-        fprintf(out, ": Some runs break the rule %s without harm\n",
-                cause->id.rule);
-        return;
-    }
     print_title(cause, out);
-    if (cause->is_allowed || cause->is_skipped) {
-        return;
-    }
     if (shows_text) {
-        terminal_wrap(out, cause->example.text, INDENT, terminal_width(out));
+        test_print_description(cause, out);
         known_print_standing(cause, INDENT, out);
     }
     if (example->diagnosis.doubt != NULL) {
@@ -132,10 +120,10 @@ static void print_briefly(const struct screen *screen,
     }
     if (example->run.saved_path != NULL) {
         /* A test that fails prints its causes before it shrinks them. */
-        bool is_shrunk = example->shrunk != NULL &&
-                         test_n_failing_causes(screen->verdict) == 0;
         fprintf(out, "%*sSaved in %s\n", INDENT, "",
-                is_shrunk ? example->shrunk : example->run.saved_path);
+                test_n_failing_causes(screen->verdict) == 0
+                    ? test_file_to_examine(example)
+                    : example->run.saved_path);
     }
 }
 
@@ -221,8 +209,7 @@ static void print_next_steps(const struct screen *screen,
     if (example->run.saved_path != NULL && example->shrinking.is_out_of_time) {
         char *command = test_command_for(screen->verdict, example,
                                          screen->program, "shrink");
-        fprintf(out, "Shrinking was cut short. To go on: %s -o smaller.json\n",
-                command);
+        fprintf(out, "To shrink it further: %s -o smaller.json\n", command);
         free(command);
     }
     if (example->run.saved_path != NULL) {
@@ -234,16 +221,18 @@ static void print_next_steps(const struct screen *screen,
     test_print_last_line(&screen->end, out);
 }
 
-/* Prints a cause with `source_rows` rows of its source; 0 leaves that out. */
+/* Prints a cause with `source_rows` rows of its source. 0 leaves out that, and
+ * the tables of a stall. */
 static void print_fully(const struct screen *screen,
                         const struct finding *cause, size_t source_rows,
                         FILE *out)
 {
     print_title(cause, out);
-    terminal_wrap(out, cause->example.text, INDENT, terminal_width(out));
+    test_print_description(cause, out);
     known_print_standing(cause, INDENT, out);
     if (source_rows > 0) {
         test_print_source(&cause->example.diagnosis, source_rows, out);
+        test_print_tables(cause, out);
     }
     fputc('\n', out);
     print_runs(screen, cause, 0, out);
@@ -299,21 +288,43 @@ void test_print_preview(const struct test_verdict *verdict,
     print_fully(&screen, &unsaved, PREVIEW_SOURCE_ROWS, out);
 }
 
+/* Returns whether the list of causes says all that there is to say of it. */
+static bool is_only_listed(const struct finding *cause)
+{
+    return test_is_old(cause) || cause->is_allowed || cause->is_skipped;
+}
+
 static void print_failed_test(const struct screen *screen, FILE *out)
 {
     const struct test_verdict *verdict = screen->verdict;
     const struct finding *worst = worst_cause(verdict);
-    for (size_t i = verdict->findings.count; i-- > 0;) {
+    bool has_others = false;
+    print_fully(screen, worst, source_rows_for(screen, worst), out);
+    for (size_t i = 0; i < verdict->findings.count; i++) {
         const struct finding *finding = &verdict->findings.items[i];
         if (finding != worst && test_is_cause(verdict, finding) &&
-            (!screen->is_quiet || finding->fails)) {
-            print_briefly(screen, finding, true, out);
+            (finding->fails ||
+             (!screen->is_quiet && !is_only_listed(finding)))) {
             fputc('\n', out);
+            print_briefly(screen, finding, true, out);
+            has_others = true;
         }
     }
+    fputs(has_others ? "\n" : "", out);
     known_print_notes(&verdict->findings, out);
-    print_fully(screen, worst, source_rows_for(screen, worst), out);
     print_conditions(screen, out);
+}
+
+static size_t count_listed(const struct screen *screen)
+{
+    const struct test_verdict *verdict = screen->verdict;
+    size_t count = 0;
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        const struct finding *finding = &verdict->findings.items[i];
+        count += test_is_cause(verdict, finding) &&
+                 (finding->fails || !screen->is_quiet);
+    }
+    return count;
 }
 
 /* --- a test that did not fail --------------------------------------------- */
@@ -354,17 +365,21 @@ static void print_topics(const struct test_verdict *verdict, FILE *out)
     strvec_free(&names);
 }
 
-/* Prints the old causes and the first `max_shown` others, and counts the rest.
- */
-static void print_harmless_causes(const struct screen *screen, size_t max_shown,
+/* Prints the first `max_shown` causes that are not only listed, and counts the
+ * rest. Returns whether any is only listed. */
+static bool print_harmless_causes(const struct screen *screen, size_t max_shown,
                                   bool shows_texts, FILE *out)
 {
     const struct test_verdict *verdict = screen->verdict;
     size_t count = 0;
+    bool needs_list = false;
     for (size_t i = 0; i < verdict->findings.count; i++) {
         const struct finding *finding = &verdict->findings.items[i];
-        if (test_is_cause(verdict, finding) &&
-            (finding_is_known(finding) || ++count <= max_shown)) {
+        if (!test_is_cause(verdict, finding)) {
+            continue;
+        }
+        needs_list = needs_list || is_only_listed(finding);
+        if (!is_only_listed(finding) && ++count <= max_shown) {
             print_briefly(screen, finding, shows_texts, out);
         }
     }
@@ -374,6 +389,7 @@ static void print_harmless_causes(const struct screen *screen, size_t max_shown,
             sim_count(count - max_shown, max_shown > 0 ? "more cause" : "cause")
                 .text);
     }
+    return needs_list;
 }
 
 /* `brevity` 0 prints all; 1 drops the causes' descriptions, and each further
@@ -383,9 +399,10 @@ static void print_not_failed(const struct screen *screen, size_t brevity,
 {
     const struct test_verdict *verdict = screen->verdict;
     struct sim_text text = {0};
+    bool needs_list = false;
     print_raft_name(screen, out);
     if (!screen->is_quiet) {
-        print_harmless_causes(
+        needs_list = print_harmless_causes(
             screen, verdict->findings.count - (brevity > 1 ? brevity - 1 : 0),
             brevity == 0, out);
         if (!test_verdict_is_undecided(verdict)) {
@@ -401,6 +418,9 @@ static void print_not_failed(const struct screen *screen, size_t brevity,
     known_print_notes(&verdict->findings, out);
     test_add_why_undecided(&text, verdict);
     test_print_paragraph(&text, 0, out);
+    if (needs_list) {
+        test_print_list(verdict, false, out);
+    }
     test_print_last_line(&screen->end, out);
 }
 
@@ -437,6 +457,9 @@ void test_print_short_rest(const struct test_verdict *verdict,
     if (test_n_failing_causes(verdict) > 0) {
         print_others_shrunk(verdict, worst_cause(verdict), out);
         print_fragile_shrunk(verdict, out);
+        if (count_listed(&screen) > 1) {
+            test_print_list(verdict, is_quiet, out);
+        }
         print_next_steps(&screen, worst_cause(verdict), out);
     } else {
         print_not_failed(&screen, fitting_brevity(&screen), out);

@@ -15,7 +15,7 @@
 /* Appends "9 of 10 lines (90%)", rounded down so that 100% means all. */
 static void add_lines_ran(struct sim_text *text, struct lines_count count)
 {
-    sim_text_add(text, "%s of ", report_with_commas(count.ran).text);
+    sim_text_add(text, "%s of ", sim_with_commas(count.ran).text);
     test_add_count(text, count.code, "line");
     sim_text_add(text, " (%" PRIu64 "%%)",
                  count.code > 0 ? 100 * count.ran / count.code : 0);

@@ -1,9 +1,12 @@
-/* Finds an answer to the repeated request of a stall that contradicts Figure 2
- * of the paper, so that its line can be shown. */
+#include "sim/explain/stall_summary.h"
+
+#include <stdio.h>
+
 #include "sim/base/numbers.h"
-#include "sim/explain/stall_internal.h"
+#include "sim/explain/tables.h"
 #include "sim/node.h"
 #include "sim/record/queries.h"
+#include "sim/stall/exchange.h"
 
 /* Returns the last request of that kind that the answer's sender had got from
  * its receiver, or NULL. */
@@ -80,9 +83,10 @@ static const char *fault_of(const struct sim_recorder *rec,
                : NULL;
 }
 
-void why__note_answer(const struct sim_recorder *rec,
-                      const struct sim_exchange *exchange,
-                      struct sim_stall_summary *summary)
+/* Notes the last answer of the more frequent kind, if that answer is wrong. */
+static void note_answer(const struct sim_recorder *rec,
+                        const struct sim_exchange *exchange,
+                        struct sim_stall_summary *summary)
 {
     /* The paper's answer to a snapshot has no way to reject it. */
     uint64_t rejected =
@@ -102,4 +106,39 @@ void why__note_answer(const struct sim_recorder *rec,
         summary->answer_position = (uint64_t)(last - rec->messages) -
                                    sim_rec_sent_from(rec, last->made);
     }
+}
+
+/* Returns what became of most requests. Baselines store these words. */
+static const char *outcome_of(const struct sim_exchange *exchange)
+{
+    enum sim_message_kind kind = exchange->last->message.kind;
+    if (kind != SIM_MESSAGE_INSTALL_REQUEST &&
+        exchange->declined > exchange->count / 2) {
+        return "rejected";
+    }
+    return kind != SIM_MESSAGE_TIMEOUT_NOW &&
+                   exchange->accepted + exchange->declined == 0
+               ? "unanswered"
+               : "without effect";
+}
+
+struct sim_stall_summary sim_stall_summarize(const struct sim_recorder *rec,
+                                             const struct sim_symptom *symptom)
+{
+    struct sim_stall_summary summary = {.text = ""};
+    struct sim_tables tables = sim_tables_of_symptom(
+        rec, symptom,
+        (struct sim_tables_form){SIM_TABLES_BRIEF, SIM_USUAL_DECIMALS});
+    sim_tables_write(&tables, SIM_TABLES_NODES, summary.text,
+                     sizeof summary.text);
+    sim_tables_clear(&tables);
+
+    const struct sim_exchange exchange = sim_exchange_find(rec, symptom);
+    if (exchange.last != NULL) {
+        snprintf(summary.exchange, sizeof summary.exchange, "%s %s",
+                 sim_message_kind_name(exchange.last->message.kind),
+                 outcome_of(&exchange));
+        note_answer(rec, &exchange, &summary);
+    }
+    return summary;
 }

@@ -1,4 +1,4 @@
-#include "tools/command/report/fault_text.h"
+#include "sim/trace/plain.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -25,8 +25,8 @@ static void add_nodes(struct sim_text *text, const struct sim_set *nodes)
     }
 }
 
-void fault_text_add_pattern(struct sim_text *text, const char *pattern,
-                            const struct sim_set *nodes)
+void sim_plain_add_pattern(struct sim_text *text, const char *pattern,
+                           const struct sim_set *nodes)
 {
     bool is_one = sim_set_count(nodes) == 1;
     bool is_shown = true;
@@ -147,7 +147,7 @@ static void add_conditions(struct sim_text *text, const struct sim_weather *set)
     if (set->has_delay) {
         uint64_t longest_us = sim_distribution_longest_us(&set->delay);
         sim_text_add(text, "%sdelay up to %s", before,
-                     sim_duration(longest_us).text);
+                     sim_span(longest_us).text);
     }
 }
 
@@ -193,16 +193,16 @@ static const char *pattern_of_disk(const struct sim_action *action)
 static void add_clock(struct sim_text *text, const struct sim_action *action,
                       const struct sim_set *nodes)
 {
-    fault_text_add_pattern(text, "the clock[|s] of @ ", nodes);
+    sim_plain_add_pattern(text, "the clock[|s] of @ ", nodes);
     if (action->jump_us != 0 || !action->has_rate) {
-        fault_text_add_pattern(text, "jump[s|] ", nodes);
+        sim_plain_add_pattern(text, "jump[s|] ", nodes);
         sim_text_add(text, "%s %s%s",
-                     sim_duration((uint64_t)llabs(action->jump_us)).text,
+                     sim_span((uint64_t)llabs(action->jump_us)).text,
                      action->jump_us < 0 ? "back" : "ahead",
                      action->has_rate ? " and " : "");
     }
     if (action->has_rate) {
-        fault_text_add_pattern(text, "run[s|] ", nodes);
+        sim_plain_add_pattern(text, "run[s|] ", nodes);
         sim_text_add(text, "%s %s",
                      sim_percent((uint32_t)abs(action->rate_ppm)).text,
                      action->rate_ppm < 0 ? "slow" : "fast");
@@ -223,21 +223,21 @@ static void add_beginning(struct sim_text *text,
     } else if (type->operands == SIM_OPERANDS_ENDS) {
         add_messages(text, event, type->phrase.after);
     } else if (action->kind == SIM_ACTION_DISK) {
-        fault_text_add_pattern(text, pattern_of_disk(action), nodes);
+        sim_plain_add_pattern(text, pattern_of_disk(action), nodes);
     } else if (action->kind == SIM_ACTION_CLOCK) {
         add_clock(text, action, nodes);
     } else if (action->kind == SIM_ACTION_CORRUPT) {
-        fault_text_add_pattern(text, "corruption targets the disk[|s] of @",
-                               nodes);
+        sim_plain_add_pattern(text, "corruption targets the disk[|s] of @",
+                              nodes);
     } else if (action->kind == SIM_ACTION_COMPACT) {
-        fault_text_add_pattern(text, "@ [is|are] asked for a snapshot", nodes);
+        sim_plain_add_pattern(text, "@ [is|are] asked for a snapshot", nodes);
     } else if (action->kind == SIM_ACTION_HEAL) {
         sim_text_put(text,
                      action->heal_all ? "all faults end" : "the network heals");
     } else {
-        fault_text_add_pattern(text, type->phrase.before, nodes);
-        fault_text_add_pattern(text, event->n_nodes > 0 ? "@" : "", nodes);
-        fault_text_add_pattern(text, type->phrase.after, nodes);
+        sim_plain_add_pattern(text, type->phrase.before, nodes);
+        sim_plain_add_pattern(text, event->n_nodes > 0 ? "@" : "", nodes);
+        sim_plain_add_pattern(text, type->phrase.after, nodes);
     }
 }
 
@@ -249,17 +249,17 @@ static void add_end(struct sim_text *text, const struct sim_world_event *event,
         sim_text_put(text, "the fault of ");
         add_messages(text, event, " ends");
     } else if (action->kind == SIM_ACTION_ISOLATE) {
-        fault_text_add_pattern(text, "the isolation of @ ends", nodes);
+        sim_plain_add_pattern(text, "the isolation of @ ends", nodes);
     } else if (sim_action_is_on_links(action)) {
         sim_text_put(text, "the partition ends");
     } else {
         sim_text_add(text, "the %s", sim_action_name(action->kind));
-        fault_text_add_pattern(text, " fault of @ ends", nodes);
+        sim_plain_add_pattern(text, " fault of @ ends", nodes);
     }
 }
 
-void fault_text_add(struct sim_text *text, const struct sim_world_event *event,
-                    uint32_t n_nodes)
+static void add_fault(struct sim_text *text,
+                      const struct sim_world_event *event, uint32_t n_nodes)
 {
     struct side side = {.has_clients = false};
     for (uint32_t i = 0; i < event->n_nodes; i++) {
@@ -280,8 +280,8 @@ void fault_text_add(struct sim_text *text, const struct sim_world_event *event,
     }
 }
 
-void fault_text_add_request(struct sim_text *text,
-                            const struct sim_world_event *event)
+static void add_request(struct sim_text *text,
+                        const struct sim_world_event *event)
 {
     static const char *const as[] = {[SIM_AS_VOTER] = " as voter",
                                      [SIM_AS_LEARNER] = " as learner",
@@ -299,13 +299,66 @@ void fault_text_add_request(struct sim_text *text,
                        : kind == SIM_ACTION_TRANSFER ? "transfer leadership to"
                                                      : sim_action_name(kind));
     if (!sim_set_is_empty(&request->nodes)) {
-        fault_text_add_pattern(text, " @", &request->nodes);
+        sim_plain_add_pattern(text, " @", &request->nodes);
     } else if (kind == SIM_ACTION_TRANSFER) {
         sim_text_put(text, " any node");
     }
     if (!sim_set_is_empty(&request->by)) {
-        fault_text_add_pattern(text, " by @", &request->by);
+        sim_plain_add_pattern(text, " by @", &request->by);
     } else if (kind == SIM_ACTION_ADD) {
         sim_text_put(text, as[event->action->as]);
+    }
+}
+
+/* --- any event ------------------------------------------------------------ */
+
+static const char *const patterns[] = {
+    [SIM_WORLD_CRASH] = "@ crash[es|]",
+    [SIM_WORLD_STOP] = "@ stop[s|] cleanly",
+    [SIM_WORLD_EXIT] = "@ exit[s|]",
+    [SIM_WORLD_RESTART] = "@ restart[s|]",
+    [SIM_WORLD_NEW_VERSION] = "@ [is|are] upgraded",
+    [SIM_WORLD_SLOW_APPLY] = "@ begin[s|] a slow apply",
+    [SIM_WORLD_SLOW_RESTORE] = "@ begin[s|] a slow load of a snapshot",
+    [SIM_WORLD_PAUSE] = "@ pause[s|]",
+    [SIM_WORLD_RESUME] = "@ resume[s|]",
+    [SIM_WORLD_WRITE_FAILED] = "a write fails on the disk[|s] of @",
+    [SIM_WORLD_CALL_FAILED] = "a call of @ fails",
+    [SIM_WORLD_DOWN_BY_WRITE] = "@ go[es|] down after a failed write",
+    [SIM_WORLD_DOWN_BY_CALL] = "@ stop[s|] after a failed call",
+    [SIM_WORLD_WRITES_LOST] = "the disk[|s] of @ lose[s|] durable writes",
+    [SIM_WORLD_CORRUPTION_SPARED] =
+        "@ [is|are] spared, to keep enough disks intact",
+    [SIM_WORLD_NOTHING_TO_CORRUPT] = "@ [has|have] no such record to corrupt",
+    [SIM_WORLD_TORN_RECORD] = "@ drop[s|] a half-written entry",
+    [SIM_WORLD_START_REFUSED] = "@ refuse[s|] to start from a corrupted disk",
+};
+
+const char *sim_plain_pattern(enum sim_world_event_kind kind)
+{
+    return (size_t)kind < sizeof patterns / sizeof *patterns ? patterns[kind]
+                                                             : NULL;
+}
+
+void sim_plain_add_event(struct sim_text *text,
+                         const struct sim_world_event *event, uint32_t n_nodes)
+{
+    enum sim_world_event_kind kind = event->kind;
+    if (kind == SIM_WORLD_FAULT || kind == SIM_WORLD_FAULT_END) {
+        if (sim_action_effect(event->action) != SIM_EFFECT_CLIENT) {
+            add_fault(text, event, n_nodes);
+        }
+    } else if (kind == SIM_WORLD_OPERATOR) {
+        add_request(text, event);
+    } else if (kind == SIM_WORLD_SCENARIO_END) {
+        sim_text_put(text, "the scenario is over, so all faults end");
+    } else if (kind == SIM_WORLD_CLAIM) {
+        struct sim_world_event claim = *event;
+        claim.origin = NULL;
+        sim_world_event_describe(text, &claim);
+    } else if (sim_plain_pattern(kind) != NULL) {
+        struct sim_set node = {{0}};
+        sim_set_add(&node, event->node);
+        sim_plain_add_pattern(text, sim_plain_pattern(kind), &node);
     }
 }

@@ -1,0 +1,27 @@
+/* Prints the simulator's texts on a screen. Those texts are also in JSON and in
+ * saved failures, where they have exact times and JSON pointers. */
+#ifndef TOOLS_REPORT_WORDING_H
+#define TOOLS_REPORT_WORDING_H
+
+#include <stdio.h>
+
+#include "sim/base/grid.h"
+#include "sim/base/text.h"
+
+/* Returns the text for a screen, to be freed. Its times have the screen's form,
+ * with so many decimals, and "/faults/0" has become "fault 1". What stands in
+ * double quotes stays as it is. */
+char *wording_for_screen(const char *text, unsigned decimals);
+
+/* Returns a name for a JSON pointer into a scenario: "fault 1" for "/faults/0",
+ * and otherwise the key as --set takes it. */
+struct sim_phrase wording_of_pointer(const char *pointer);
+
+/* Prints wording_for_screen() with each sentence on lines of its own. */
+void wording_print(const char *text, unsigned decimals, unsigned indent,
+                   FILE *out);
+
+/* Prints a table below its title, unless it has no rows. */
+void wording_print_table(const struct sim_grid *grid, FILE *out);
+
+#endif
