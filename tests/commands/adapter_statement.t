@@ -395,7 +395,7 @@ A follower that does not save its entries has its line.
 ## A stall shows where its request is rejected, and that is no part of its identity (all)
 
   $ tick 's/bool yes = m->term == raft->term/bool yes = m->term < raft->term/' && build -g tick_*.c
-  $ raftsim explain test/leader-down --portable --node ./my.so | table Messages | pick -m 1 -o 'vote_response.*'
+  $ raftsim explain test/leader-down --portable --node ./my.so | table Messages | pick -o 'vote_response.*' | sed -n 1p
   vote_response: term 527, 0/0, 0 entries
   $ guilty test/leader-down
   rejects a request that Figure 2 of the paper accepts.

@@ -318,7 +318,7 @@ The botched fix asks for all votes again after each vote. The clock jumps when t
   >   if (id != raft->config.me) send_to(raft, id, (struct raft_message){.type = REQUEST_VOTE});/; 1i#include <fcntl.h>'
   $ with_jumping_clock raftsim replay f --node ./my.so >out 2>log
   [1]
-  $ pick -o -m 1 '^raftsim: still running' <log; unwrap <out | pick -o 'FAILS DIFFERENTLY|the run was stopped' | sort -u
+  $ pick -o '^raftsim: still running' <log | uniq; unwrap <out | pick -o 'FAILS DIFFERENTLY|the run was stopped' | sort -u
   raftsim: still running
   FAILS DIFFERENTLY
   the run was stopped

@@ -231,6 +231,6 @@ What would end a statement, or begin markup, is written as a number.
 
   $ scenario '"nodes": 49, "faults": [{"at": "0.5s", "cut": {"from": "all", "to": "all"}}],
   >   "expect": {"during": [{"from": "0.5s", "commits_at_least": 50}]}' >cut.json
-  $ raftsim explain cut.json | pick -m 1 'cut off'
+  $ raftsim explain cut.json | pick 'cut off'
   0.500 s messages among nodes 1 to 49 are cut off
   [1]

@@ -69,7 +69,7 @@ The screen of `run` and the released fields of JSON have the tables too.
 
   $ example '/raft->commit_index = max(raft->commit_index, committed)/d'
   $ scenario '"faults": [{"at": "0s", "expire_timer": 1}], "workload": {"sessions": false}, "expect": {"progress_within": "1s"}' >s.json
-  $ raftsim explain s.json --node ./my.so >out; table 'The nodes' <out; table Messages <out | counted -m 1 '1 -> 2 [^>]*commit [0-9]+' | head -n 1
+  $ raftsim explain s.json --node ./my.so >out; table 'The nodes' <out; table Messages <out | counted '1 -> 2 [^>]*commit [0-9]+' | sed -n 1p
   node role term vote commit last entry members
   1 leader 1 1 82 82 of term 1 1, 2, 3
   2 follower 1 1 0 82 of term 1 1, 2, 3
@@ -91,11 +91,12 @@ The screen of `run` and the released fields of JSON have the tables too.
 
 The leader's links come first, and a field of JSON says that it was cut.
 
-  $ raftsim explain s.json --node ./my.so --set faults.0.expire_timer=40 | table Messages | pick -m 2 -o '^[0-9]+ -> [0-9]+' | uniq
+  $ raftsim explain s.json --node ./my.so --set faults.0.expire_timer=40 | table Messages | pick -o '^[0-9]+ -> [0-9]+' | sed -n 1p
   1 -> 40
   $ terms=$(for node in $(seq 45); do printf '{"node": %d, "term": %d},' $node $node; done)
-  $ raftsim explain s.json --set "initial=[${terms%,}]" --set network.drop=100% --json | members in_the_way | pick -o '\.\.\. and more rows'
-  ... and more rows
+  $ raftsim explain s.json --set "initial=[${terms%,}]" --set network.drop=100% --json | members in_the_way | pick -o 'Messages from|and [0-9, ]*more rows' | tail -n 2
+  Messages from
+  and 1948 more rows
 
 ## Nodes that differ about the members do not lack a majority (all)
 

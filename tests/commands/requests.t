@@ -100,7 +100,7 @@ The leader crashes after the followers have got the entry.
 ## A key stays text
 
   $ scenario '"faults": [{"at": "500ms", "read": {"to": 1, "key": "a\n::error::b is a long key", "expect_value": "c"}}]' >s.json
-  $ raftsim sweep s.json --seeds 1..1 2>&1 | pick -m 1 error
+  $ raftsim sweep s.json --seeds 1..1 2>&1 | pick error | sed -n 1p
   s.json, seed 1: /faults/0/read/expect_value: read a?::error::b is ...: expected "c", saw no value
   [1]
 

@@ -211,7 +211,7 @@ Each expectation has its row, however many there are.
   keeps_rules met
   No rule was broken in 983 steps.
   Not tested: its reads, its answers to clients and its state machine. raftsim
-  $ raftsim run s.json --node ../build/tests/tick.so --rules --details | pick -o -m 1 'rules are off'
+  $ raftsim run s.json --node ../build/tests/tick.so --rules --details | pick -o 'rules are off' | uniq
   rules are off
   $ raftsim run s.json --no-checks | pick 'held|CHECKS'
   CHECKS WERE OFF (--no-checks): nothing was verified.
