@@ -126,9 +126,10 @@ class Accounts(unittest.TestCase):
         self.assertEqual(results, {"met", "missed", "not_checked"})
 
     def check_screen(self, options, listed):
-        screen = " ".join(self.raftsim("run", *options).stdout.split())
+        screen = self.raftsim("run", *options).stdout
+        shown = screen.partition("\n  expectation ")[2]
         unchecked = list(listed.values()).count("not_checked")
-        self.assertEqual(screen.count(": not checked, because"), unchecked)
+        self.assertEqual(shown.count("  not checked\n"), unchecked)
         for pointer in listed:
             self.assertIn(pointer.rpartition("/")[2], screen)
 

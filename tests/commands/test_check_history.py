@@ -277,11 +277,12 @@ class Contradictions(unittest.TestCase):
                                  capture_output=True, check=False, timeout=100)
             steps, _, message = " ".join(out.stdout.decode().split()).partition(
                 "What was violated")
-            message = message.partition(": no sequential order")[0]
+            message = message.partition("Values are numbered")[0]
             named = []
-            for reported, verb, value, start, end in re.findall(
-                    r"(client \d+ (read|wrote) (v\d+|no value)).*?"
-                    r"\(([\d.]+) s to ([\d.]+) s\)", message):
+            for start, end, client, verb, value in re.findall(
+                    r"([\d.]+) s ([\d.]+) s (\d+) \d+ (read|write) (v\d+|no value)",
+                    message):
+                reported = f"client {client} {verb.replace('write', 'wrote')} {value}"
                 self.assertRegex(steps, f"{reported} [^:]*{start} s to {end} s")
                 # What begins in the microsecond of an end comes after it.
                 named.append({"kind": "read" if verb == "read" else "write",

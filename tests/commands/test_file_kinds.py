@@ -118,10 +118,11 @@ class FileKinds(unittest.TestCase):
             yield layout
 
     def answer(self, command):
-        """Returns the command's exit code, its output without timings, and its error if
-        it exits with 2."""
+        """Returns the command's exit code, its output without timings and lines of the
+        file, and its error if it exits with 2."""
         code, output, errors = self.raftsim(command)
-        lines = [line for line in output.splitlines() if "steps a second" not in line]
+        lines = [line.partition("MISSED  f:")[0] for line in output.splitlines()
+                 if "steps a second" not in line]
         return code, lines, errors if code == 2 else ""
 
     def test_each_command_answers_as_it_does_for_the_original(self):
