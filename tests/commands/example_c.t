@@ -311,12 +311,12 @@ A commit index that goes back needs large values here, but has nothing to do wit
 
 The botched fix asks for all votes again after each vote. The clock jumps when the flood is under way.
 
-  $ raftsim init --with-bug >/dev/null; build my_*.c; raftsim run test/churn --portable --node ./my.so --failures f &>/dev/null
+  $ raftsim init --with-bug >/dev/null; build my_*.c; raftsim test --node ./my.so --runs 20 --stop-after 1 --failures f &>/dev/null
   [1]
   $ change my_raft.c 's/^        count_vote(raft, voter);/static int n; if (++n == 5000) creat("jump", 0600); \
   >   for (uint32_t id = 1; id <= raft->config.n_servers; id++) \
   >   if (id != raft->config.me) send_to(raft, id, (struct raft_message){.type = REQUEST_VOTE});/; 1i#include <fcntl.h>'
-  $ with_jumping_clock raftsim replay f --node ./my.so >out 2>log
+  $ with_jumping_clock raftsim replay f/churn-1.json --node ./my.so >out 2>log
   [1]
   $ pick -o '^raftsim: still running' <log | uniq; unwrap <out | pick -o 'FAILS DIFFERENTLY|the run was stopped' | sort -u
   raftsim: still running

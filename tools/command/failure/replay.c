@@ -604,7 +604,8 @@ void replay_search(const struct artifact *artifact,
         !replay->raftsim_changed && replay_diverged_at(replay) == 0;
     /* A search has no limit on the time of a whole run. */
     if (fails_on_same_way || replay->end == REPLAY_SAME ||
-        replay->is_check_off || failure_is_slow_run(&artifact->failure)) {
+        replay->is_check_off || search->is_too_slow ||
+        failure_is_slow_run(&artifact->failure)) {
         return;
     }
     if (!keeps_timeouts(&replay->rate, options)) {

@@ -396,7 +396,8 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
         outcome->is_too_slow = true;
         outcome->result.verdict = SIM_VERDICT_STEP_LIMIT;
     }
-    if (options->rule != NULL) {
+    /* A rule can take longer over a flood than the run did. */
+    if (options->rule != NULL && !is_stopped) {
         outcome->violation_step =
             sim_simulation_first_rule_violation(simulation, options->rule);
         outcome->is_only_suspect =
