@@ -1,13 +1,11 @@
 /* Appends to `text` how a node receives or answers a client's read. A `record`
  * is the index of a recorded step. */
 #include <inttypes.h>
-#include <stddef.h>
 
 #include "sim/base/text.h"
 #include "sim/configuration.h"
 #include "sim/explain/internal.h"
 #include "sim/node.h"
-#include "sim/rules/rules.h"
 
 static void add_role_and_indexes(struct sim_text *text,
                                  const struct rec_record *r)
@@ -23,11 +21,10 @@ void why__describe_read_ready(const struct sim_recorder *rec, uint32_t record,
                               struct sim_text *text)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
-    size_t nth = sim_rules_guilty_read(rec, record);
-    uint32_t asked = sim_rec_find_read(rec, record, nth);
+    uint32_t asked = sim_rec_find_read(rec, record, 0);
     sim_text_add(text, "answers %sread of client %u",
                  r->lease ? "the lease " : "the ",
-                 sim_clients_number(rec->ready[r->ready + nth].tag));
+                 sim_clients_number(rec->ready[r->ready].tag));
     if (r->n_ready > 1) {
         sim_text_add(text, " and %u more", r->n_ready - 1);
     }

@@ -7,7 +7,6 @@
 #include "sim/node.h"
 #include "sim/node/set_json.h"
 #include "sim/record/timeline.h"
-#include "sim/rules/rules.h"
 #include "sim/scenario/action_table.h"
 #include "sim/stall/exchange.h"
 #include "sim/trace/operations.h"
@@ -285,13 +284,10 @@ static void put_record(const struct sim_recorder *rec,
     sim_json_put_number(json, "restores", r->rare->restored.index);
     sim_json_put_bool(json, "lease", r->lease);
     if (r->n_ready > 0 || r->input == SIM_INPUT_READ) {
-        sim_json_put_number(
-            json, "client",
-            sim_clients_number(
-                r->n_ready > 0 ? rec->ready[r->ready + sim_rules_guilty_read(
-                                                           rec, line->record)]
-                                     .tag
-                               : r->tag));
+        sim_json_put_number(json, "client",
+                            sim_clients_number(r->n_ready > 0
+                                                   ? rec->ready[r->ready].tag
+                                                   : r->tag));
     }
     if (sim_rec_input(rec, line->record) != NULL) {
         put_message(rec, sim_rec_input(rec, line->record), line->record, json,

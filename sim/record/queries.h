@@ -221,12 +221,6 @@ uint64_t sim_rec_term_of_vote(const struct sim_recorder *rec,
 struct sim_set sim_rec_votes(const struct sim_recorder *rec, uint32_t record,
                              struct sim_set *stale);
 
-/* Returns those of the votes that came in a message which raftsim can read. Any
- * other message of a voter only may have carried its vote. That can excuse a
- * candidate, but must not accuse it. */
-struct sim_set sim_rec_sure_votes(const struct sim_recorder *rec,
-                                  uint32_t record);
-
 /* Returns a step, in the term of `record` and not after it, in which its node
  * got a readable vote again, or REC_NONE. `*first` gets the earlier step. */
 uint32_t sim_rec_find_repeated_vote(const struct sim_recorder *rec,

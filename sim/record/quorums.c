@@ -113,28 +113,6 @@ struct sim_set sim_rec_votes(const struct sim_recorder *rec, uint32_t record,
     return votes;
 }
 
-struct sim_set sim_rec_sure_votes(const struct sim_recorder *rec,
-                                  uint32_t record)
-{
-    const struct rec_record *r = sim_rec_get(rec, record);
-    uint64_t term = r->view.hard_state.term;
-    struct sim_set votes = {{0}};
-    if (r->view.hard_state.vote == r->node) {
-        sim_set_add(&votes, r->node);
-    }
-    SIM_REC_FOR_EACH_BACK (at, rec, record) {
-        const struct rec_message *sent = sim_rec_input(rec, at);
-        if (sim_rec_view_before(rec, at).hard_state.term != term) {
-            break;
-        }
-        if (sent != NULL && sent->message.kind == SIM_MESSAGE_VOTE_RESPONSE &&
-            sim_rec_term_of_vote(rec, sent) == term) {
-            sim_set_add(&votes, sent->from);
-        }
-    }
-    return votes;
-}
-
 uint32_t sim_rec_find_repeated_vote(const struct sim_recorder *rec,
                                     uint32_t record, uint32_t *first)
 {

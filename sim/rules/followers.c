@@ -196,50 +196,18 @@ static bool pre_votes_for_older_log(const struct rule_step *s)
 
 /* --- timeouts ------------------------------------------------------------ */
 
-/* A program's vote for the same candidate as before may be left over from an
- * older term. It is therefore hidden until the node sends it. */
-static bool may_hide_vote_for(const struct rule_step *s, uint32_t candidate)
+/* Returns whether the node has voted for the candidate that asks. Its answer
+ * may follow in a later step, when that vote is durable. */
+static bool votes_for_sender(const struct rule_step *s)
 {
-    if (!s->machine->traits.exempt.carried_vote) {
-        return false;
-    }
-    SIM_REC_FOR_EACH_STANDING (at, s->rec, s->record) {
-        uint32_t vote = sim_rec_get(s->rec, at)->view.hard_state.vote;
-        if (vote != SIM_NONE) {
-            return vote == candidate;
-        }
-    }
-    return false;
-}
-
-/* Returns whether the step refuses the vote that it is asked for. A step may
- * also send answers that have waited for an earlier write. */
-static bool refuses_sender(const struct rule_step *s)
-{
-    SIM_REC_FOR_EACH_SENT (i, s->rec, s->record) {
-        const struct rec_message *sent = &s->rec->messages[i];
-        if (sent->message.kind == SIM_MESSAGE_VOTE_RESPONSE &&
-            sent->to == s->input->from &&
-            sent->message.term == s->after->hard_state.term) {
-            return !sent->message.granted;
-        }
-    }
-    return false;
-}
-
-/* Returns whether the node may have voted for the candidate that asks. Its
- * answer may follow in a later step, when that vote is durable. */
-static bool may_vote_for_sender(const struct rule_step *s)
-{
-    const struct sim_hard_state has = s->after->hard_state;
-    uint32_t candidate = s->input->from;
-    if (rules__grants(s, SIM_MESSAGE_VOTE_RESPONSE)) {
-        return true;
+    const struct rec_message *answer =
+        sim_rec_first_sent(s->rec, s->record, SIM_MESSAGE_VOTE_RESPONSE);
+    if (answer != NULL) {
+        return rules__grants(s, SIM_MESSAGE_VOTE_RESPONSE);
     }
     return rules__receives(s, SIM_MESSAGE_VOTE_REQUEST) &&
-           has.term == s->input->message.term && !refuses_sender(s) &&
-           (has.vote == candidate ||
-            (has.vote == SIM_NONE && may_hide_vote_for(s, candidate)));
+           s->after->hard_state.vote == s->input->from &&
+           s->after->hard_state.term == s->input->message.term;
 }
 
 /* Returns whether a request that gets no vote restarts the election timer. */
@@ -248,7 +216,7 @@ static bool restarts_timer(const struct rule_step *s)
     return is_asked_for_vote(s) && s->machine->type != NULL &&
            s->before->role == SIM_FOLLOWER && s->after->role == SIM_FOLLOWER &&
            sim_rec_get(s->rec, s->r->before)->deadline_us < s->r->deadline_us &&
-           !may_vote_for_sender(s) &&
+           !votes_for_sender(s) &&
            rules__report(s->how, ", and waits anew for a leader, though it %s",
                          rules__grants(s, SIM_MESSAGE_PRE_VOTE_RESPONSE)
                              ? "only granted a pre-vote"

@@ -350,7 +350,7 @@ static bool ignores_own_majority(const struct rule_step *s)
         s->r->exempt.failed_call) {
         return false;
     }
-    struct sim_set votes = sim_rec_sure_votes(s->rec, s->record);
+    struct sim_set votes = sim_rec_votes(s->rec, s->record, NULL);
     return (gets_vote || sim_set_count(&votes) > 1) &&
            report_if_majority(
                s, &votes,

@@ -318,10 +318,7 @@ static void print_narrative(const struct explanation *explanation,
         (narrative->has_breach || result->violated || !is_contract)) {
         char *rule =
             describe_rule(narrative, result->violated, narrative->told);
-        bool is_beside = narrative->has_breach && !narrative->breach_on_path &&
-                         result->violated;
-        print_paragraph(is_beside ? EXPLAIN_UNTRACED_TITLE : "The rule", rule,
-                        out);
+        print_paragraph("The rule", rule, out);
         free(rule);
     } else if (result->violated) {
         print_no_rule_broken(explanation, out);
@@ -479,8 +476,6 @@ static void print_stall(struct explanation *explanation,
                      ? describe_rule(narrative, result->violated, false)
                      : NULL;
     const struct explained_stall stall = {.rule = rule,
-                                          .is_traced =
-                                              narrative->breach_on_path,
                                           .tables = &explanation->tables,
                                           .diagnosis = &explanation->diagnosis,
                                           .all = explanation->all};

@@ -72,18 +72,11 @@ static void print_section(const struct explained_stall *stall,
 
 void explain_print_stall(const struct explained_stall *stall, FILE *out)
 {
-    bool is_beside = stall->rule != NULL && !stall->is_traced;
-    if (!is_beside) {
-        print_section(stall, "The rule that was broken", print_rule, out);
-        print_section(stall, "In the source", print_source, out);
-    }
+    print_section(stall, "The rule that was broken", print_rule, out);
+    print_section(stall, "In the source", print_source, out);
     print_section(stall, "The threads at the end", print_threads, out);
     for (size_t part = 0; part < SIM_TABLES_PART_COUNT; part++) {
         wording_print_table(&stall->tables->parts[part], out);
     }
     print_section(stall, "The last lines", print_printed, out);
-    if (is_beside) {
-        print_section(stall, EXPLAIN_UNTRACED_TITLE, print_rule, out);
-        print_section(stall, "In the source", print_source, out);
-    }
 }

@@ -9,12 +9,8 @@
 #include "sim/explain/tables.h"
 #include "tools/command/diagnosis/diagnosis.h"
 
-/* The title of a broken rule that the failure was not traced to. */
-#define EXPLAIN_UNTRACED_TITLE "Another observation"
-
 struct explained_stall {
     const char *rule; /* The sentences on a broken rule, or NULL. */
-    bool is_traced;   /* The failure was traced back to that rule. */
     const struct sim_tables *tables;
     const struct diagnosis *diagnosis;
     bool all; /* Whether to print idle threads, and to cut nothing. */
