@@ -7,6 +7,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "sim/check/settings_internal.h"
+#include "sim/node/half.h"
 
 struct sim_settings *sim_settings_new(struct sim_checker *checker,
                                       const struct sim_node_type *type)
@@ -83,6 +84,21 @@ uint64_t sim_settings_longest_timeout_us(const struct sim_node_type *type,
     }
     return sim_max(options->election_timeout_max_us,
                    2 * options->election_timeout_min_us);
+}
+
+bool settings__is_quorum(const struct sim_settings *settings,
+                         const struct settings_node *node,
+                         const struct sim_set *set)
+{
+    if (sim_configuration_is_quorum(&node->members, set)) {
+        return true;
+    }
+    const struct sim_checker *checker = settings->checker;
+    sim_tip change = sim_log_tree_configuration(checker->tree, node->tip);
+    return checker->exempt.commits_on_half &&
+           sim_is_half(&node->members, set) &&
+           sim_log_tree_position(checker->tree, change).index <=
+               checker->n_committed;
 }
 
 static void check_limit(struct sim_settings *settings, enum sim_check check,
@@ -235,8 +251,8 @@ static void check_lease(struct sim_settings *settings, uint32_t id)
             sim_set_add(&bound, other);
         }
     }
-    if (is_first_violation(
-            settings, !sim_configuration_is_quorum(&node->members, &bound))) {
+    if (is_first_violation(settings,
+                           !settings__is_quorum(settings, node, &bound))) {
         sim_show_duration(settings->evidence, "a lease may last", lease_us);
         sim_show_nodes(settings->evidence, "bound by it", &bound);
         checker__violate(
@@ -294,6 +310,29 @@ static void take_outputs(struct sim_settings *settings,
 
 /* --- a step --------------------------------------------------------------- */
 
+/* An unreadable message may be a pre-vote, an acknowledgement of all that its
+ * sender has, or an order to campaign, which may show only in a later step. */
+static void take_opaque_message(struct sim_settings *settings,
+                                const struct sim_observation *seen)
+{
+    struct settings_node *node = &settings->nodes[seen->node];
+    uint32_t from = seen->input->message.from;
+    struct settings_peer *peer = &node->peers[from];
+    struct sim_position last = sim_log_tree_position(settings->checker->tree,
+                                                     settings->nodes[from].tip);
+    peer->is_opaque = true;
+    peer->acknowledged_us = node->now_us;
+    peer->match_index = sim_max(peer->match_index, last.index);
+    sim_set_add(&node->pre_votes, from);
+
+    bool campaigns =
+        seen->after->hard_state.term > seen->before->hard_state.term &&
+        seen->after->role != SIM_FOLLOWER;
+    node->may_campaign |=
+        campaigns || (settings->checker->exempt.late_outputs &&
+                      from == seen->before->leader);
+}
+
 static void take_message(struct sim_settings *settings,
                          const struct sim_observation *seen)
 {
@@ -317,12 +356,7 @@ static void take_message(struct sim_settings *settings,
     } else if (message->kind == SIM_MESSAGE_TIMEOUT_NOW) {
         node->may_campaign = true;
     } else if (message->kind == SIM_MESSAGE_OTHER) {
-        /* If it starts a campaign, it may have been either of those. */
-        peer->is_opaque = true;
-        node->may_campaign =
-            node->may_campaign ||
-            (seen->after->hard_state.term > seen->before->hard_state.term &&
-             seen->after->role != SIM_FOLLOWER);
+        take_opaque_message(settings, seen);
     } else if (from == seen->after->leader &&
                message->term == seen->after->hard_state.term &&
                (message->kind == SIM_MESSAGE_APPEND_REQUEST ||

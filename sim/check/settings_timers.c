@@ -115,7 +115,7 @@ static void check_quorum(struct sim_settings *settings, uint32_t id)
     node->beat_us = node->now_us;
     node->unheard_us += sim_min(passed_us, options->heartbeat_interval_us);
     sim_set_add(&node->heard, id);
-    if (sim_configuration_is_quorum(&node->members, &node->heard)) {
+    if (settings__is_quorum(settings, node, &node->heard)) {
         node->heard = (struct sim_set){{0}};
         node->unheard_us = 0;
     }

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 
 #include "sim/base/text.h"
+#include "sim/configuration.h"
 #include "sim/explain/internal.h"
 #include "sim/model/log_tree.h"
 #include "sim/model/phrases.h"
@@ -264,6 +265,32 @@ static void describe_vote(const struct why_walk *walk, uint32_t record,
     }
 }
 
+static void add_acknowledgements(struct sim_text *text,
+                                 const struct sim_recorder *rec,
+                                 uint32_t record)
+{
+    const struct rec_record *r = sim_rec_get(rec, record);
+    sim_tip entry = sim_rec_commit_tip(rec, record);
+    uint32_t appended = sim_rec_find_append(rec, r->node, entry, record);
+    struct sim_set set =
+        sim_rec_acknowledged(rec, record, r->view.commit_index);
+    bool has_failed = appended != REC_NONE && sim_set_has(&set, r->node) &&
+                      sim_rec_has_failed_write(rec, appended, entry, record);
+    if (has_failed) {
+        sim_set_remove(&set, r->node);
+    }
+    sim_text_add(text, ", acknowledged by ");
+    sim_rec_add_set(text, &set);
+    sim_text_add(text, " (");
+    sim_rec_add_share(text, &set,
+                      sim_rec_members(rec, sim_rec_quorum_tip(rec, record)));
+    sim_text_add(text, ")");
+    if (has_failed) {
+        sim_text_put(text, "; a write to its own disk has failed since it "
+                           "appended that entry");
+    }
+}
+
 static void describe_commit(const struct sim_recorder *rec, uint32_t record,
                             struct sim_text *text)
 {
@@ -286,14 +313,7 @@ static void describe_commit(const struct sim_recorder *rec, uint32_t record,
     }
     if (sim_rec_leads(rec, record) &&
         !rec->machines[r->node].traits.hides_log) {
-        struct sim_set set =
-            sim_rec_acknowledged(rec, record, r->view.commit_index);
-        sim_text_add(text, ", acknowledged by ");
-        sim_rec_add_set(text, &set);
-        sim_text_add(text, " (");
-        sim_rec_add_share(
-            text, &set, sim_rec_members(rec, sim_rec_quorum_tip(rec, record)));
-        sim_text_add(text, ")");
+        add_acknowledgements(text, rec, record);
     }
 }
 

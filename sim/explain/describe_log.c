@@ -126,8 +126,11 @@ void why__describe_log(const struct sim_recorder *rec,
         add_range(text, rec, before, kept + 1);
         sim_text_add(text, "%s", kept < end ? ", " : "");
     }
+    bool has_failed = kept < end && sim_rec_has_failed_write(rec, fact->record,
+                                                             r->tip, REC_NONE);
     if (kept < end) {
-        const char *stores = is_installed ? "starts to write" : "stores";
+        const char *stores =
+            is_installed || has_failed ? "starts to write" : "stores";
         sim_text_add(text, "%s ", leads ? "appends" : stores);
         add_range(text, rec, r->tip, kept + 1);
         if (kept + 1 == end && leads) {
@@ -148,5 +151,8 @@ void why__describe_log(const struct sim_recorder *rec,
             sim_text_add(text, " in a snapshot");
         }
         sim_rec_add_send_time(text, rec, fact->record, "sent");
+    }
+    if (has_failed) {
+        sim_text_put(text, "; a write to its disk fails");
     }
 }

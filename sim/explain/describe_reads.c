@@ -1,11 +1,13 @@
 /* Appends to `text` how a node receives or answers a client's read. A `record`
  * is the index of a recorded step. */
 #include <inttypes.h>
+#include <stddef.h>
 
 #include "sim/base/text.h"
 #include "sim/configuration.h"
 #include "sim/explain/internal.h"
 #include "sim/node.h"
+#include "sim/rules/rules.h"
 
 static void add_role_and_indexes(struct sim_text *text,
                                  const struct rec_record *r)
@@ -21,10 +23,11 @@ void why__describe_read_ready(const struct sim_recorder *rec, uint32_t record,
                               struct sim_text *text)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
-    uint32_t asked = sim_rec_find_read(rec, record, 0);
+    size_t nth = sim_rules_guilty_read(rec, record);
+    uint32_t asked = sim_rec_find_read(rec, record, nth);
     sim_text_add(text, "answers %sread of client %u",
                  r->lease ? "the lease " : "the ",
-                 sim_clients_number(rec->ready[r->ready].tag));
+                 sim_clients_number(rec->ready[r->ready + nth].tag));
     if (r->n_ready > 1) {
         sim_text_add(text, " and %u more", r->n_ready - 1);
     }
@@ -38,6 +41,7 @@ void why__describe_read_ready(const struct sim_recorder *rec, uint32_t record,
         struct sim_set unmatched;
         struct sim_set heard =
             sim_rec_heard_from(rec, asked, record, &unmatched);
+        heard = sim_set_union(&heard, &unmatched);
         sim_set_remove(&heard, r->node);
         sim_text_add(text, ", after ");
         sim_rec_add_set(text, &heard);

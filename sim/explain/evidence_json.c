@@ -7,6 +7,7 @@
 #include "sim/node.h"
 #include "sim/node/set_json.h"
 #include "sim/record/timeline.h"
+#include "sim/rules/rules.h"
 #include "sim/scenario/action_table.h"
 #include "sim/stall/exchange.h"
 #include "sim/trace/operations.h"
@@ -284,10 +285,13 @@ static void put_record(const struct sim_recorder *rec,
     sim_json_put_number(json, "restores", r->rare->restored.index);
     sim_json_put_bool(json, "lease", r->lease);
     if (r->n_ready > 0 || r->input == SIM_INPUT_READ) {
-        sim_json_put_number(json, "client",
-                            sim_clients_number(r->n_ready > 0
-                                                   ? rec->ready[r->ready].tag
-                                                   : r->tag));
+        sim_json_put_number(
+            json, "client",
+            sim_clients_number(
+                r->n_ready > 0 ? rec->ready[r->ready + sim_rules_guilty_read(
+                                                           rec, line->record)]
+                                     .tag
+                               : r->tag));
     }
     if (sim_rec_input(rec, line->record) != NULL) {
         put_message(rec, sim_rec_input(rec, line->record), line->record, json,
@@ -375,7 +379,7 @@ static const struct sim_why_line *find_cause(const struct sim_why_story *story,
 static void put_cause(const struct why_case *failure,
                       struct sim_json_writer *json)
 {
-    if (!failure->story->has_breach) {
+    if (!failure->story->breach_on_path) {
         sim_json_put_null(json, "cause");
         return;
     }

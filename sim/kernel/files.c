@@ -40,11 +40,11 @@ static int64_t fail_on(struct sim_kernel *kernel, const char *what,
 {
     assert(!kernel->all->is_alone);
     bool lacks_space = files__is_full(kernel);
-    if (!kernel->has_failed) {
+    if (kernel->n_disk_errors == 0) {
         kernel__report(kernel, sim_format("%s %s fails with %s", what, target,
                                           lacks_space ? "ENOSPC" : "EIO"));
     }
-    kernel->has_failed = true;
+    kernel->n_disk_errors++;
     return lacks_space ? -LINUX_ENOSPC : -LINUX_EIO;
 }
 
@@ -325,7 +325,7 @@ bool sim_kernel_foresee_file(const struct sim_kernel *kernel,
     const struct open_file *file = kernel__file(kernel, descriptor);
     if (file == NULL || file->inode == NULL || !files__can_write(file) ||
         (file->flags & LINUX_O_DSYNC) != 0 || syncs_at_once(kernel) ||
-        kernel->has_failed ||
+        kernel->n_disk_errors > 0 ||
         ((file->flags & LINUX_O_APPEND) != 0 &&
          file->offset != file->inode->live.size)) {
         return false;

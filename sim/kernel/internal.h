@@ -208,10 +208,10 @@ struct sim_kernel {
     uint32_t node;
     uint32_t incarnation; /* Count of the process's starts. */
     bool has_power, is_starting, is_in_step; /* Starting: in its first step. */
-    bool has_failed;      /* The disk has failed a call in this incarnation. */
-    bool defers_sends;    /* The call "hold" keeps packets from leaving. */
-    struct sim_prng prng; /* For /dev/urandom and short reads of streams. */
-    uint64_t salt;        /* Seed for the order of a folder's names. */
+    uint64_t n_disk_errors; /* Calls that the disk failed since the start. */
+    bool defers_sends;      /* The call "hold" keeps packets from leaving. */
+    struct sim_prng prng;   /* For /dev/urandom and short reads of streams. */
+    uint64_t salt;          /* Seed for the order of a folder's names. */
     uint64_t day_offset_us; /* Time of day minus the program's clock. */
     uint64_t skipped_us; /* Time added to the day by "skip" since the start. */
     uint64_t call_us;    /* Time of day of the current call. */

@@ -67,7 +67,12 @@ void sim_kernel_set_day_shift(struct sim_kernel *kernel, int64_t moved_us)
 
 bool sim_kernel_had_disk_error(const struct sim_kernel *kernel)
 {
-    return kernel->has_failed;
+    return kernel->n_disk_errors > 0;
+}
+
+uint64_t sim_kernel_disk_errors(const struct sim_kernel *kernel)
+{
+    return kernel->n_disk_errors;
 }
 
 bool sim_kernel_has_power(const struct sim_kernel *kernel)
@@ -124,7 +129,7 @@ static void end_process(struct sim_kernel *kernel)
     packets__drop_outgoing(kernel);
     kernel->n_files = kernel->n_syncs = kernel->n_done = 0;
     kernel->ready.count = 0;
-    kernel->has_failed = false;
+    kernel->n_disk_errors = 0;
 }
 
 void kernel__make_printable(char *text)

@@ -81,6 +81,9 @@ uint64_t sim_kernel_day_offset_us(const struct sim_kernel *kernel);
 /* Returns whether the disk has let a call fail in this incarnation. */
 bool sim_kernel_had_disk_error(const struct sim_kernel *kernel);
 
+/* Returns how many calls the disk has failed in this incarnation. */
+uint64_t sim_kernel_disk_errors(const struct sim_kernel *kernel);
+
 /* The most data on one disk. It is far less than the size that programs see,
  * because the simulator's memory holds a live and a durable copy. */
 #define SIM_KERNEL_DISK_MIB 512u

@@ -308,6 +308,45 @@ uint32_t sim_rec_find_deletion(const struct sim_recorder *rec, uint32_t node,
     return turned(rec, node, entry, record, false);
 }
 
+/* Returns the node's first start after `record`, or else `n_records`. */
+static uint32_t next_start(const struct sim_recorder *rec, uint32_t record)
+{
+    uint32_t node = sim_rec_get(rec, record)->node;
+    uint32_t at = record + 1;
+    while (at < rec->n_records && (sim_rec_get(rec, at)->kind != REC_START ||
+                                   sim_rec_get(rec, at)->node != node)) {
+        at++;
+    }
+    return at;
+}
+
+bool sim_rec_has_failed_write(const struct sim_recorder *rec, uint32_t appended,
+                              sim_tip entry, uint32_t until)
+{
+    uint32_t node = sim_rec_get(rec, appended)->node;
+    uint32_t start = next_start(rec, appended);
+    const struct rec_record *last =
+        sim_rec_get(rec, sim_rec_at(rec, node, start - 1));
+    const struct rec_record *disk =
+        sim_rec_get(rec, sim_rec_last_disk(rec, node, start));
+    bool is_lost = sim_log_tree_contains(rec->tree, last->tip, entry) &&
+                   !sim_log_tree_contains(rec->tree, disk->tip, entry);
+
+    bool has_failed = sim_rec_get(rec, appended)->has_disk_error;
+    for (uint32_t at = appended + 1; at <= until && at < start; at++) {
+        const struct rec_record *r = sim_rec_get(rec, at);
+        if (r->node != node) {
+            continue;
+        }
+        if (r->has_disk_error || r->by_write) {
+            has_failed = has_failed || is_lost;
+        } else if (r->kind == REC_STEP && r->input == SIM_INPUT_WRITTEN) {
+            has_failed = has_failed && is_lost;
+        }
+    }
+    return has_failed;
+}
+
 static uint64_t highest_tip(const struct rec_visit *visit)
 {
     return sim_max(visit->so_far, visit->r->tip);

@@ -63,6 +63,15 @@ static inline bool sim_rec_is_replication(const struct sim_message *message)
            message->kind == SIM_MESSAGE_INSTALL_REQUEST;
 }
 
+/* Returns whether the message, which may be NULL, is of this kind or
+ * unreadable. Such a message can excuse a node, but must not accuse it. */
+static inline bool sim_rec_may_be(const struct rec_message *sent,
+                                  enum sim_message_kind kind)
+{
+    return sent != NULL && (sent->message.kind == kind ||
+                            sent->message.kind == SIM_MESSAGE_OTHER);
+}
+
 /* Returns whether the message answers an append or a snapshot. */
 static inline bool
 sim_rec_is_follower_response(const struct sim_message *message)
@@ -159,6 +168,13 @@ uint32_t sim_rec_find_append(const struct sim_recorder *rec, uint32_t node,
 uint32_t sim_rec_find_deletion(const struct sim_recorder *rec, uint32_t node,
                                sim_tip entry, uint32_t record);
 
+/* Returns whether the node's write of the entry that step `appended` added may
+ * have failed by the record `until`. That is so if a write failed in that step
+ * and no sync has worked since, or if one failed later and the entry is lost.
+ */
+bool sim_rec_has_failed_write(const struct sim_recorder *rec, uint32_t appended,
+                              sim_tip entry, uint32_t until);
+
 /* Returns the first record in which any log has the entry, or REC_NONE. */
 uint32_t sim_rec_first_with(const struct sim_recorder *rec, sim_tip entry);
 
@@ -211,6 +227,12 @@ const struct rec_message *sim_rec_first_sent(const struct sim_recorder *rec,
                                              uint32_t record,
                                              enum sim_message_kind kind);
 
+/* Returns the latest step of `sender` of which the node of `record` has
+ * received a message by then, or 0. Nothing that it sends can answer a later
+ * one. */
+uint32_t sim_rec_newest_from(const struct sim_recorder *rec, uint32_t record,
+                             uint32_t sender);
+
 /* Returns the term of the vote that `sent` grants; 0 if it grants none, or is
  * NULL. An undecoded message grants one if its sender voted for `to`. */
 uint64_t sim_rec_term_of_vote(const struct sim_recorder *rec,
@@ -220,6 +242,12 @@ uint64_t sim_rec_term_of_vote(const struct sim_recorder *rec,
  * itself included. `stale`, unless NULL, gets those with only older votes. */
 struct sim_set sim_rec_votes(const struct sim_recorder *rec, uint32_t record,
                              struct sim_set *stale);
+
+/* Returns those of the votes that came in a message which raftsim can read. Any
+ * other message of a voter only may have carried its vote. That can excuse a
+ * candidate, but must not accuse it. */
+struct sim_set sim_rec_sure_votes(const struct sim_recorder *rec,
+                                  uint32_t record);
 
 /* Returns a step, in the term of `record` and not after it, in which its node
  * got a readable vote again, or REC_NONE. `*first` gets the earlier step. */
@@ -236,6 +264,16 @@ struct sim_set sim_rec_acknowledged(const struct sim_recorder *rec,
  * REC_NONE. */
 uint32_t sim_rec_find_old_acknowledgement(const struct sim_recorder *rec,
                                           uint32_t record, uint32_t node);
+
+/* Returns the highest commit index that any node has shown by `record`. */
+uint64_t sim_rec_highest_commit(const struct sim_recorder *rec,
+                                uint32_t record);
+
+/* Returns whether `set` is enough for the leader of `record` to confirm a read
+ * or to go on leading: a majority of its members, or half of them if it
+ * declares that and they are committed. It is true if they are unreadable. */
+bool sim_rec_is_quorum(const struct sim_recorder *rec, uint32_t record,
+                       const struct sim_set *set);
 
 /* Returns the last step since which the leader of `record` has heard from a
  * majority, or else its election. `heard` gets the nodes that it has heard from
@@ -268,7 +306,8 @@ uint32_t sim_rec_find_read(const struct sim_recorder *rec, uint32_t record,
 
 /* Returns the node of record `to`, and the nodes whose responses it got after
  * record `from` to messages that it sent in `from` or later. `unmatched` gets
- * the other nodes whose responses cannot be matched with a request. */
+ * the other nodes that may have responded: they wrote to it in a later step, or
+ * unreadably, when they had got such a message. */
 struct sim_set sim_rec_heard_from(const struct sim_recorder *rec, uint32_t from,
                                   uint32_t to, struct sim_set *unmatched);
 

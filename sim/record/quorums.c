@@ -2,6 +2,8 @@
  * from: for its election, for a commit, or for a read. */
 #include <string.h>
 
+#include "sim/base/numbers.h"
+#include "sim/node/half.h"
 #include "sim/record/queries.h"
 
 /* So many steps of a node usually hold a message from each of the others. */
@@ -42,6 +44,22 @@ static uint32_t last_from_others(const struct sim_recorder *rec, uint32_t first,
         }
     }
     return found;
+}
+
+/* A fold. No message is sent by record 0, which is a start or an event. */
+static uint64_t newest_from_subject(const struct rec_visit *visit)
+{
+    return receives_from_subject(visit)
+               ? sim_max(visit->so_far,
+                         sim_rec_input(visit->rec, visit->record)->made)
+               : visit->so_far;
+}
+
+uint32_t sim_rec_newest_from(const struct sim_recorder *rec, uint32_t record,
+                             uint32_t sender)
+{
+    return (uint32_t)sim_rec_fold(rec, sim_rec_get(rec, record)->node, record,
+                                  newest_from_subject, sender);
 }
 
 uint64_t sim_rec_term_of_vote(const struct sim_recorder *rec,
@@ -85,15 +103,21 @@ static bool may_be_late_vote(const struct sim_recorder *rec,
     return false;
 }
 
-struct sim_set sim_rec_votes(const struct sim_recorder *rec, uint32_t record,
-                             struct sim_set *stale)
+/* The senders of the votes that a node has received in its term. */
+struct tally {
+    struct sim_set votes; /* They may have voted in this term. */
+    struct sim_set sure;  /* Their vote came in a readable message. */
+    struct sim_set older; /* They have sent a vote of an older term. */
+};
+
+static struct tally count_votes(const struct sim_recorder *rec, uint32_t record)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
     uint64_t term = r->view.hard_state.term;
-    struct sim_set votes = {{0}};
-    struct sim_set older = {{0}};
+    struct tally tally = {.votes = {{0}}};
     if (r->view.hard_state.vote == r->node) {
-        sim_set_add(&votes, r->node);
+        sim_set_add(&tally.votes, r->node);
+        sim_set_add(&tally.sure, r->node);
     }
     SIM_REC_FOR_EACH_BACK (at, rec, record) {
         const struct rec_message *sent = sim_rec_input(rec, at);
@@ -103,14 +127,31 @@ struct sim_set sim_rec_votes(const struct sim_recorder *rec, uint32_t record,
         uint64_t voted_in = may_be_late_vote(rec, sent, term)
                                 ? term
                                 : sim_rec_term_of_vote(rec, sent);
-        if (voted_in > 0) {
-            sim_set_add(voted_in == term ? &votes : &older, sent->from);
+        if (voted_in == 0) {
+            continue;
+        }
+        sim_set_add(voted_in == term ? &tally.votes : &tally.older, sent->from);
+        if (voted_in == term && sent->message.kind != SIM_MESSAGE_OTHER) {
+            sim_set_add(&tally.sure, sent->from);
         }
     }
+    return tally;
+}
+
+struct sim_set sim_rec_votes(const struct sim_recorder *rec, uint32_t record,
+                             struct sim_set *stale)
+{
+    const struct tally tally = count_votes(rec, record);
     if (stale != NULL) {
-        *stale = sim_set_without(&older, &votes);
+        *stale = sim_set_without(&tally.older, &tally.votes);
     }
-    return votes;
+    return tally.votes;
+}
+
+struct sim_set sim_rec_sure_votes(const struct sim_recorder *rec,
+                                  uint32_t record)
+{
+    return count_votes(rec, record).sure;
 }
 
 uint32_t sim_rec_find_repeated_vote(const struct sim_recorder *rec,
@@ -187,19 +228,14 @@ static bool acknowledges(const struct sim_recorder *rec,
             sim_log_tree_contains(rec->tree, disk->tip, entry));
 }
 
-/* Returns whether the record's node leads `term` before or after it, and has an
- * entry at `index`. */
-static bool leads_with(const struct sim_recorder *rec, uint32_t record,
-                       uint64_t term, uint64_t index)
+/* Returns whether the record's node leads `term` before or after it. */
+static bool leads_around(const struct sim_recorder *rec, uint32_t record,
+                         uint64_t term)
 {
-    if (record == REC_NONE) {
-        return false;
-    }
-    const struct rec_record *step = sim_rec_get(rec, record);
     struct sim_view before = sim_rec_view_before(rec, record);
-    return (sim_rec_has_role(&step->view, SIM_LEADER, term) ||
-            sim_rec_has_role(&before, SIM_LEADER, term)) &&
-           sim_log_tree_position(rec->tree, step->tip).index >= index;
+    return sim_rec_has_role(&sim_rec_get(rec, record)->view, SIM_LEADER,
+                            term) ||
+           sim_rec_has_role(&before, SIM_LEADER, term);
 }
 
 struct sim_set sim_rec_acknowledged(const struct sim_recorder *rec,
@@ -216,9 +252,15 @@ struct sim_set sim_rec_acknowledged(const struct sim_recorder *rec,
         sim_log_tree_contains(rec->tree, disk->tip, entry)) {
         sim_set_add(&set, r->node);
     }
+
+    /* A leader may send an entry before it has that in its own log. So the
+     * search goes back to where any node had it first. */
+    uint32_t first =
+        entry != SIM_NO_TIP ? sim_rec_first_with(rec, entry) : REC_NONE;
     for (uint32_t at = record;
-         entry != SIM_NO_TIP && leads_with(rec, at, term, index);
-         at = last_from_others(rec, 0, sim_rec_get(rec, at)->before, &set)) {
+         at != REC_NONE && at >= first && leads_around(rec, at, term);
+         at =
+             last_from_others(rec, first, sim_rec_get(rec, at)->before, &set)) {
         const struct rec_message *sent = sim_rec_input(rec, at);
         if (sent != NULL && !sim_set_has(&set, sent->from) &&
             acknowledges(rec, sent, term, entry, &searched[sent->from])) {
@@ -248,11 +290,34 @@ uint32_t sim_rec_find_old_acknowledgement(const struct sim_recorder *rec,
     return REC_NONE;
 }
 
+static uint64_t highest_commit(const struct rec_visit *visit)
+{
+    return visit->r->kind == REC_STEP
+               ? sim_max(visit->so_far, visit->r->view.commit_index)
+               : visit->so_far;
+}
+
+uint64_t sim_rec_highest_commit(const struct sim_recorder *rec, uint32_t record)
+{
+    return sim_rec_fold(rec, SIM_NONE, record, highest_commit, 0);
+}
+
+bool sim_rec_is_quorum(const struct sim_recorder *rec, uint32_t record,
+                       const struct sim_set *set)
+{
+    const struct rec_record *r = sim_rec_get(rec, record);
+    const struct sim_configuration *members = sim_rec_members_of(rec, record);
+    return members == NULL || sim_configuration_is_quorum(members, set) ||
+           (rec->machines[r->node].traits.exempt.commits_on_half &&
+            sim_is_half(members, set) &&
+            sim_rec_change_in(rec, r->tip).index <=
+                sim_rec_highest_commit(rec, record));
+}
+
 uint32_t sim_rec_last_majority(const struct sim_recorder *rec, uint32_t record,
                                struct sim_set *heard)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
-    const struct sim_configuration *members = sim_rec_members_of(rec, record);
     *heard = (struct sim_set){{0}};
     sim_set_add(heard, r->node);
     for (uint32_t at = record;; at = sim_rec_get(rec, at)->before) {
@@ -262,7 +327,7 @@ uint32_t sim_rec_last_majority(const struct sim_recorder *rec, uint32_t record,
         if (sent != NULL) {
             sim_set_add(&more, sent->from);
         }
-        if (members == NULL || sim_configuration_is_quorum(members, &more) ||
+        if (sim_rec_is_quorum(rec, record, &more) ||
             !sim_rec_has_role(&before, SIM_LEADER, r->view.hard_state.term)) {
             return at;
         }
@@ -281,26 +346,26 @@ uint32_t sim_rec_find_read(const struct sim_recorder *rec, uint32_t record,
 struct sim_set sim_rec_heard_from(const struct sim_recorder *rec, uint32_t from,
                                   uint32_t to, struct sim_set *unmatched)
 {
+    uint32_t node = sim_rec_get(rec, to)->node;
     struct sim_set heard = {{0}};
     *unmatched = heard;
-    sim_set_add(&heard, sim_rec_get(rec, to)->node);
+    sim_set_add(&heard, node);
     for (uint32_t at = last_from_others(rec, from + 1, to, &heard);
          at != REC_NONE;
          at = last_from_others(rec, from + 1, sim_rec_get(rec, at)->before,
                                &heard)) {
         const struct rec_message *response = sim_rec_input(rec, at);
-        if (response->message.term !=
-            sim_rec_get(rec, to)->view.hard_state.term) {
+        bool is_opaque = response->message.kind == SIM_MESSAGE_OTHER;
+        if (!is_opaque && response->message.term !=
+                              sim_rec_get(rec, to)->view.hard_state.term) {
             continue;
         }
         const struct rec_message *question = sim_rec_input(rec, response->made);
-        bool own =
-            question != NULL && question->from == sim_rec_get(rec, to)->node;
-        if (own && question->made >= from) {
+        if (!is_opaque && question != NULL && question->from == node &&
+            question->made >= from) {
             sim_set_add(&heard, response->from);
-        } else if (!own ||
-                   (response->message.kind == SIM_MESSAGE_READ_RESPONSE &&
-                    question->message.kind != SIM_MESSAGE_READ_REQUEST)) {
+        } else if (!sim_set_has(unmatched, response->from) &&
+                   sim_rec_newest_from(rec, response->made, node) >= from) {
             sim_set_add(unmatched, response->from);
         }
     }

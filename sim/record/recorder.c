@@ -245,6 +245,15 @@ void sim_recorder_durable(struct sim_recorder *rec, uint32_t node,
     record->tip = durable;
 }
 
+void sim_recorder_disk_errors(struct sim_recorder *rec, uint32_t node,
+                              uint64_t count)
+{
+    struct rec_machine *machine = &rec->machines[node];
+    rec->records[rec->latest[node]].has_disk_error |=
+        count > machine->n_disk_errors;
+    machine->n_disk_errors = count;
+}
+
 void sim_recorder_exempt(struct sim_recorder *rec, uint32_t node,
                          struct sim_node_exemptions exempt)
 {
@@ -428,6 +437,7 @@ SIM_FLAT void sim_recorder_step(struct sim_recorder *rec,
         machine->hard_state_write = 0;
     }
     record->exempt = machine->exempt;
+    record->has_disk_error = seen->input->kind == SIM_INPUT_FAILED;
     record->in_session = seen->input->kind == SIM_INPUT_PROPOSAL &&
                          seen->input->proposal.session != 0;
     if (seen->input->kind == SIM_INPUT_TRANSFER) {

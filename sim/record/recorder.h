@@ -67,6 +67,7 @@ struct rec_record {
     bool is_unreported : 1;
     bool has_unshown_log : 1; /* A half-made change of its log is not in `tip`.
                                */
+    bool has_disk_error : 1;  /* It learns that a write or a sync has failed. */
     struct sim_node_exemptions exempt; /* The checks relaxed for the node. */
 
     uint32_t before;  /* The node's prior START, CRASH or STEP, or REC_NONE. */
@@ -117,7 +118,8 @@ struct rec_machine {
     const struct sim_node_options *options; /* NULL if unknown. */
     /* Id of the latest write of term and vote; 0 once reported as durable. */
     uint64_t hard_state_write;
-    bool has_unshown_log; /* For the record of the step that is under way. */
+    uint64_t n_disk_errors; /* Of its files, up to its latest step. */
+    bool has_unshown_log;   /* For the record of the step that is under way. */
     struct sim_node_exemptions exempt;
 };
 
@@ -238,6 +240,11 @@ void sim_recorder_boot(struct sim_recorder *rec, uint32_t node, sim_tip durable,
 /* Records the step `seen`. `received` is its message's number, or REC_NONE. */
 void sim_recorder_step(struct sim_recorder *rec,
                        const struct sim_observation *seen, uint32_t received);
+
+/* Says after a step how many calls on its files the node's disk has failed
+ * since its start. */
+void sim_recorder_disk_errors(struct sim_recorder *rec, uint32_t node,
+                              uint64_t count);
 
 /* Records the log, term and vote on the disk after a write or a crash. */
 void sim_recorder_durable(struct sim_recorder *rec, uint32_t node,

@@ -10,6 +10,7 @@
 #include "sim/configuration.h"
 #include "sim/model/log_tree.h"
 #include "sim/model/phrases.h"
+#include "sim/node/half.h"
 #include "sim/record/index.h"
 #include "sim/rules/internal.h"
 
@@ -58,17 +59,37 @@ static bool applies_late(const struct rule_step *s)
                                 s->machine->traits.exempt.late_outputs);
 }
 
-/* Returns the commit index that the message of the step allows a follower. A
- * request that fails the consistency check allows 0, and a message that cannot
- * be read allows any. */
-static uint64_t allowed_commit(const struct sim_recorder *rec, uint32_t record)
+/* Returns the most that the unreadable message of the step can say is
+ * committed. Its sender may have shown that only while the message was on its
+ * way. */
+static uint64_t commit_of_sender(const struct sim_recorder *rec,
+                                 uint32_t record)
 {
     const struct rec_message *sent = sim_rec_input(rec, record);
+    const struct rec_record *made = sim_rec_get(rec, sent->made);
+    const struct rec_record *now =
+        sim_rec_get(rec, sim_rec_at(rec, sent->from, record));
+    bool is_known =
+        !rules__step_may_lag(rec, made) &&
+        !rec->machines[sent->from].traits.exempt.hidden_commit_index &&
+        sim_rec_has_role(&now->view, made->view.role,
+                         made->view.hard_state.term);
+    return is_known ? now->view.commit_index : UINT64_MAX;
+}
+
+/* Returns the commit index that the message of the step allows a follower. A
+ * request that fails the consistency check allows 0. A node that lags may make
+ * that check later, in another term and with another log. */
+static uint64_t allowed_commit(const struct sim_recorder *rec, uint32_t record)
+{
+    const struct rec_record *r = sim_rec_get(rec, record);
+    const struct rec_message *sent = sim_rec_input(rec, record);
+    bool may_lag = rules__step_may_lag(rec, r);
     if (sent != NULL && sent->message.kind == SIM_MESSAGE_OTHER) {
-        return UINT64_MAX;
+        return commit_of_sender(rec, record);
     }
     if (sent == NULL ||
-        sent->message.term != sim_rec_get(rec, record)->view.hard_state.term) {
+        (sent->message.term != r->view.hard_state.term && !may_lag)) {
         return 0;
     }
     const struct sim_message *message = &sent->message;
@@ -79,8 +100,8 @@ static uint64_t allowed_commit(const struct sim_recorder *rec, uint32_t record)
         return message->commit_index;
     }
     if (message->kind != SIM_MESSAGE_APPEND_REQUEST ||
-        !sim_rec_has_entry(rec, sim_rec_tip_before(rec, record),
-                           message->place)) {
+        !(may_lag || sim_rec_has_entry(rec, sim_rec_tip_before(rec, record),
+                                       message->place))) {
         return 0;
     }
     uint64_t end = message->place.index + message->n_entries;
@@ -94,14 +115,10 @@ static uint64_t learned_as_follower(const struct rec_visit *visit)
     if (visit->r->kind == REC_START) {
         return 0;
     }
-    uint64_t end = allowed_commit(visit->rec, visit->record);
-    return end != UINT64_MAX ? sim_max(visit->so_far, end) : visit->so_far;
-}
-
-static uint64_t highest_commit(const struct rec_visit *visit)
-{
-    return visit->r->kind == REC_STEP
-               ? sim_max(visit->so_far, visit->r->view.commit_index)
+    const struct rec_message *sent = sim_rec_input(visit->rec, visit->record);
+    return sent != NULL && sent->message.kind != SIM_MESSAGE_OTHER
+               ? sim_max(visit->so_far,
+                         allowed_commit(visit->rec, visit->record))
                : visit->so_far;
 }
 
@@ -112,8 +129,7 @@ static bool repeats_commit(const struct rule_step *s)
 {
     uint64_t index = s->after->commit_index;
     if (s->machine->traits.exempt.late_outputs) {
-        return sim_rec_fold(s->rec, SIM_NONE, s->record - 1, highest_commit,
-                            0) >= index;
+        return sim_rec_highest_commit(s->rec, s->record - 1) >= index;
     }
     return hides_commits(s) && sim_rec_fold(s->rec, s->r->node, s->record,
                                             learned_as_follower, 0) >= index;
@@ -146,6 +162,26 @@ static bool is_quorum(const struct sim_recorder *rec, uint32_t record,
     return sim_configuration_is_quorum(before, &had);
 }
 
+/* Returns whether the node may commit on `set`, as half of the voters. A node
+ * that lags may have counted before it appended its latest configuration. */
+static bool is_declared_half(const struct rule_step *s,
+                             const struct sim_set *set)
+{
+    const struct sim_recorder *rec = s->rec;
+    sim_tip log = rules__may_lag(s) || hides_commits(s)
+                      ? sim_rec_commit_tip(rec, s->record)
+                      : sim_rec_quorum_tip(rec, s->record);
+    const struct sim_configuration *members = sim_rec_members(rec, log);
+    if (!s->machine->traits.exempt.commits_on_half ||
+        !sim_is_half(members, set)) {
+        return false;
+    }
+    uint64_t index = sim_rec_change_in(rec, log).index;
+    struct sim_set have_members = sim_rec_acknowledged(rec, s->record, index);
+    return index <= sim_rec_highest_commit(rec, s->record - 1) ||
+           sim_configuration_is_quorum(members, &have_members);
+}
+
 static void report_old_acknowledgements(const struct rule_step *s,
                                         const struct sim_set *acknowledged)
 {
@@ -173,8 +209,8 @@ static bool commits_by_minority(const struct rule_step *s)
     }
     struct sim_set set =
         sim_rec_acknowledged(rec, s->record, s->after->commit_index);
-    if (is_quorum(rec, s->record, &set) || applies_late(s) ||
-        repeats_commit(s)) {
+    if (is_quorum(rec, s->record, &set) || is_declared_half(s, &set) ||
+        applies_late(s) || repeats_commit(s)) {
         return false;
     }
     sim_show_entry(s->evidence, "it commits",
@@ -191,6 +227,10 @@ static bool commits_by_minority(const struct rule_step *s)
                                                          : "the new");
     }
     rules__report_minority(s->how, members);
+    if (sim_is_half(members, &set) &&
+        !s->machine->traits.exempt.commits_on_half) {
+        sim_text_put(s->how, "; " SIM_HALF_HINT);
+    }
     if (s->is_shown) {
         report_old_acknowledgements(s, &set);
     }
@@ -243,12 +283,21 @@ bool rules__lacks_own_commit(const struct rule_step *s)
 
 /* --- followers ----------------------------------------------------------- */
 
+static bool may_lead_unseen(const struct sim_recorder *rec, uint32_t record)
+{
+    return sim_rec_leads(rec, record) || rec->n == 1 ||
+           sim_rec_view_before(rec, record).role != SIM_FOLLOWER;
+}
+
 /* Returns whether the commit that the step shows may be one that the node made
- * as leader in `record`: it hides its commits or its role, or the commit of its
- * own entry has waited for its disk. */
+ * as leader in `record`: it lags, it hides its commits or its role, or the
+ * commit of its own entry has waited for its disk. */
 static bool may_have_led(const struct rule_step *s, uint32_t record)
 {
     const struct sim_recorder *rec = s->rec;
+    if (rules__may_lag(s)) {
+        return may_lead_unseen(rec, record);
+    }
     if (!sim_rec_leads(rec, record)) {
         bool hides_role = (s->machine->type->shows & SIM_SHOWS_ROLE) == 0;
         return rec->n == 1 && (hides_commits(s) || hides_role);
@@ -267,19 +316,26 @@ static uint64_t accounted_commit(const struct sim_recorder *rec,
     if (r->kind == REC_START) { /* It shows its snapshot when it restores. */
         return sim_max(r->view.commit_index, r->view.snapshot.index);
     }
-    return has_led ? r->view.last.index : allowed_commit(rec, record);
+    return sim_max(has_led ? r->view.last.index : 0,
+                   allowed_commit(rec, record));
+}
+
+/* Returns whether no earlier record can account for the node's commits. A node
+ * may store its commit index, and one that lags shows it after its start. */
+static bool starts_afresh(const struct sim_recorder *rec, uint32_t record)
+{
+    const struct rec_record *r = sim_rec_get(rec, record);
+    return r->kind == REC_START &&
+           (r->before == REC_NONE || !rules__step_may_lag(rec, r));
 }
 
 /* A fold: no record since the node's start accounts for more than this. */
 static uint64_t most_accounted(const struct rec_visit *visit)
 {
     const struct sim_recorder *rec = visit->rec;
-    uint64_t most = visit->r->kind == REC_START ? 0 : visit->so_far;
-    most = sim_max(most, accounted_commit(rec, visit->record, false));
-    if (sim_rec_leads(rec, visit->record) || rec->n == 1) {
-        most = sim_max(most, accounted_commit(rec, visit->record, true));
-    }
-    return most;
+    uint64_t most = starts_afresh(rec, visit->record) ? 0 : visit->so_far;
+    bool has_led = may_lead_unseen(rec, visit->record);
+    return sim_max(most, accounted_commit(rec, visit->record, has_led));
 }
 
 /* Returns the most that the records since the node's start account for, or as
@@ -292,8 +348,7 @@ static uint64_t covered_commit(const struct rule_step *s)
         sim_rec_assumes(rec, s->r->node, SIM_ASSUMES_FIRST_ENTRY) ? 1 : 0;
     SIM_REC_FOR_EACH_BACK (at, rec, s->record) {
         best = sim_max(best, accounted_commit(rec, at, may_have_led(s, at)));
-        if (best >= s->after->commit_index ||
-            sim_rec_get(rec, at)->kind == REC_START) {
+        if (best >= s->after->commit_index || starts_afresh(rec, at)) {
             break;
         }
         if (sim_rec_fold(rec, s->r->node, at, most_accounted, 0) <= best) {
@@ -309,10 +364,10 @@ static bool commits_beyond_request(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
     uint64_t index = s->after->commit_index;
-    if (s->is_indirect) {
+    if (rec->has_opaque_messages && !rec->has_readable_messages) {
         return false;
     }
-    if (index > s->after->last.index) {
+    if (index > s->after->last.index && !rules__may_lag(s)) {
         return rules__report(s->how, ", though its log ends at %" PRIu64,
                              s->after->last.index) &&
                sim_show_headline(s->evidence,

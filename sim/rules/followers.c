@@ -24,13 +24,37 @@ static bool is_from_leader(const struct rec_message *sent, uint64_t term)
            sim_rec_is_replication(&sent->message);
 }
 
-static bool got_timeout_now(const struct sim_recorder *rec, uint32_t node,
-                            uint64_t term, uint32_t record)
+static bool may_be_told_by_leader(const struct rule_step *s)
 {
-    uint32_t at = sim_rec_find_campaign(rec, node, term, record);
-    const struct rec_message *sent =
-        at == REC_NONE ? NULL : sim_rec_input(rec, at);
-    return sent != NULL && sent->message.kind == SIM_MESSAGE_TIMEOUT_NOW;
+    uint32_t campaign = sim_rec_find_campaign(
+        s->rec, s->input->from, s->input->message.term, s->record);
+    return campaign != REC_NONE && rules__may_be_told(s->rec, campaign);
+}
+
+/* Returns the step's grant of what its input asks for, or NULL. */
+static const struct rec_message *find_grant(const struct rule_step *s)
+{
+    bool is_vote = rules__receives(s, SIM_MESSAGE_VOTE_REQUEST);
+    SIM_REC_FOR_EACH_SENT (i, s->rec, s->record) {
+        const struct rec_message *sent = &s->rec->messages[i];
+        if (sent->to == s->input->from && sent->message.granted &&
+            sent->message.kind == (is_vote ? SIM_MESSAGE_VOTE_RESPONSE
+                                           : SIM_MESSAGE_PRE_VOTE_RESPONSE) &&
+            rules__find_question(s->rec, sent, s->record) == s->record) {
+            return sent;
+        }
+    }
+    return NULL;
+}
+
+static bool may_answer_earlier(const struct rule_step *s,
+                               const struct rec_message *grant)
+{
+    uint32_t at = s->record;
+    do {
+        at = rules__find_question(s->rec, grant, at - 1);
+    } while (at != REC_NONE && !rules__may_answer(s, grant, at));
+    return at != REC_NONE;
 }
 
 /* Returns whether the node must not forget the leader: it knows it in its term,
@@ -42,7 +66,8 @@ static bool must_heed_leader(const struct rule_step *s)
            (s->before->leader != SIM_NONE &&
             (rules__receives(s, SIM_MESSAGE_PRE_VOTE_REQUEST) ||
              (options->check_quorum &&
-              s->input->message.term > s->before->hard_state.term)));
+              s->input->message.term > s->before->hard_state.term)) &&
+            !rules__may_know_newer_term(s));
 }
 
 /* A mark: the node hears a leader of its term, or begins with an empty disk. It
@@ -95,16 +120,17 @@ static bool ignores_leader(const struct rule_step *s)
     const struct sim_node_options *options = s->r->options;
     if (!is_asked_for_vote(s) || options == NULL ||
         (s->machine->type->features & SIM_FEATURE_CHECK_QUORUM) == 0 ||
-        !(rules__grants(s, SIM_MESSAGE_VOTE_RESPONSE) ||
-          rules__grants(s, SIM_MESSAGE_PRE_VOTE_RESPONSE)) ||
         !must_heed_leader(s) || s->input->message.granted ||
-        has_voted_for_sender(s) ||
-        got_timeout_now(s->rec, s->input->from, s->input->message.term,
-                        s->record)) {
+        has_voted_for_sender(s)) {
+        return false;
+    }
+    const struct rec_message *grant = find_grant(s);
+    if (grant == NULL) {
         return false;
     }
     uint64_t since_us = since_leader_us(s->rec, s->record);
-    return since_us < heeding_time_us(s) &&
+    return since_us < heeding_time_us(s) && !may_be_told_by_leader(s) &&
+           !may_answer_earlier(s, grant) &&
            rules__report(
                s->how,
                ", and grants the %s, though it heard from a leader %s "
@@ -121,58 +147,28 @@ static bool ignores_leader(const struct rule_step *s)
 
 /* --- pre-votes ----------------------------------------------------------- */
 
-/* Returns `asker`'s pre-vote requests in the record, less the answers. */
-static int64_t pre_votes_owed(const struct sim_recorder *rec, uint32_t record,
-                              uint32_t asker)
-{
-    const struct rec_message *got = sim_rec_input(rec, record);
-    int64_t owed = got != NULL && got->from == asker &&
-                   got->message.kind == SIM_MESSAGE_PRE_VOTE_REQUEST;
-    SIM_REC_FOR_EACH_SENT (i, rec, record) {
-        owed -= rec->messages[i].to == asker &&
-                rec->messages[i].message.kind == SIM_MESSAGE_PRE_VOTE_RESPONSE;
-    }
-    return owed;
-}
-
-/* A fold, as a signed number: what the node owes `subject` since its start. */
-static uint64_t all_pre_votes_owed(const struct rec_visit *visit)
-{
-    int64_t owed = pre_votes_owed(visit->rec, visit->record, visit->subject);
-    return visit->r->kind == REC_STEP ? visit->so_far + (uint64_t)owed : 0;
-}
-
 /* Returns the latest request that the grant may answer, if each such request
- * names an older log than the node has had ever since, and otherwise NULL. A
- * node that batches events may answer any request that is still open. */
+ * names an older log than the node had then and has now; and otherwise NULL. */
 static const struct rec_message *
 find_outdated_request(const struct rule_step *s,
                       const struct rec_message *grant)
 {
     const struct sim_recorder *rec = s->rec;
     const struct rec_message *latest = NULL;
-    struct sim_position own = s->after->last;
-    int64_t owed = s->machine->traits.exempt.late_outputs
-                       ? (int64_t)sim_rec_fold(rec, s->r->node, s->record,
-                                               all_pre_votes_owed, grant->to)
-                       : pre_votes_owed(rec, s->record, grant->to);
-    for (uint32_t at = s->record; sim_rec_get(rec, at)->kind == REC_STEP;
-         at = sim_rec_get(rec, at)->before) {
+    for (uint32_t at = rules__find_question(rec, grant, s->record);
+         at != REC_NONE; at = rules__find_question(rec, grant, at - 1)) {
         const struct rec_message *got = sim_rec_input(rec, at);
-        struct sim_position had = sim_rec_view_before(rec, at).last;
-        own = sim_position_compare(had, own) < 0 ? had : own;
-        if (got != NULL && got->from == grant->to &&
-            got->message.kind == SIM_MESSAGE_PRE_VOTE_REQUEST &&
-            got->message.term >= grant->message.term) {
-            if (sim_position_compare(got->message.place, own) >= 0) {
-                return NULL;
-            }
-            latest = latest != NULL ? latest : got;
+        struct sim_position offered = got->message.place;
+        if (at != s->record && !rules__may_answer(s, grant, at)) {
+            continue;
         }
-        owed -= pre_votes_owed(rec, at, grant->to);
-        if (owed <= 0) {
-            break;
+        if (got->message.kind == SIM_MESSAGE_OTHER ||
+            sim_position_compare(offered, s->after->last) >= 0 ||
+            sim_position_compare(offered, sim_rec_view_before(rec, at).last) >=
+                0) {
+            return NULL;
         }
+        latest = latest != NULL ? latest : got;
     }
     return latest;
 }
@@ -196,18 +192,51 @@ static bool pre_votes_for_older_log(const struct rule_step *s)
 
 /* --- timeouts ------------------------------------------------------------ */
 
-/* Returns whether the node has voted for the candidate that asks. Its answer
- * may follow in a later step, when that vote is durable. */
-static bool votes_for_sender(const struct rule_step *s)
+/* A program's vote for the same candidate as before may be left over from an
+ * older term. It is therefore hidden until the node sends it. */
+static bool may_hide_vote_for(const struct rule_step *s, uint32_t candidate)
 {
-    const struct rec_message *answer =
-        sim_rec_first_sent(s->rec, s->record, SIM_MESSAGE_VOTE_RESPONSE);
-    if (answer != NULL) {
-        return rules__grants(s, SIM_MESSAGE_VOTE_RESPONSE);
+    if (!s->machine->traits.exempt.carried_vote) {
+        return false;
+    }
+    SIM_REC_FOR_EACH_STANDING (at, s->rec, s->record) {
+        uint32_t vote = sim_rec_get(s->rec, at)->view.hard_state.vote;
+        if (vote != SIM_NONE) {
+            return vote == candidate;
+        }
+    }
+    return false;
+}
+
+/* Returns whether the step refuses the vote that it is asked for. A step may
+ * also send answers that have waited for an earlier write. */
+static bool refuses_sender(const struct rule_step *s)
+{
+    SIM_REC_FOR_EACH_SENT (i, s->rec, s->record) {
+        const struct rec_message *sent = &s->rec->messages[i];
+        if (sent->message.kind == SIM_MESSAGE_VOTE_RESPONSE &&
+            sent->to == s->input->from &&
+            sent->message.term == s->after->hard_state.term) {
+            return !sent->message.granted;
+        }
+    }
+    return false;
+}
+
+/* Returns whether the node may have voted for the candidate that asks. Its
+ * answer may follow in a later step, when that vote is durable. */
+static bool may_vote_for_sender(const struct rule_step *s)
+{
+    const struct sim_hard_state has = s->after->hard_state;
+    uint32_t candidate = s->input->from;
+    if (rules__grants(s, SIM_MESSAGE_VOTE_RESPONSE) ||
+        (has.vote != SIM_NONE && has.vote != s->before->hard_state.vote)) {
+        return true;
     }
     return rules__receives(s, SIM_MESSAGE_VOTE_REQUEST) &&
-           s->after->hard_state.vote == s->input->from &&
-           s->after->hard_state.term == s->input->message.term;
+           has.term == s->input->message.term && !refuses_sender(s) &&
+           (has.vote == candidate ||
+            (has.vote == SIM_NONE && may_hide_vote_for(s, candidate)));
 }
 
 /* Returns whether a request that gets no vote restarts the election timer. */
@@ -216,7 +245,7 @@ static bool restarts_timer(const struct rule_step *s)
     return is_asked_for_vote(s) && s->machine->type != NULL &&
            s->before->role == SIM_FOLLOWER && s->after->role == SIM_FOLLOWER &&
            sim_rec_get(s->rec, s->r->before)->deadline_us < s->r->deadline_us &&
-           !votes_for_sender(s) &&
+           !may_vote_for_sender(s) && !rules__may_owe_timer(s) &&
            rules__report(s->how, ", and waits anew for a leader, though it %s",
                          rules__grants(s, SIM_MESSAGE_PRE_VOTE_RESPONSE)
                              ? "only granted a pre-vote"
@@ -234,6 +263,7 @@ static bool pre_votes_on_transfer(const struct rule_step *s)
     return rules__receives(s, SIM_MESSAGE_TIMEOUT_NOW) &&
            s->after->role == SIM_PRE_CANDIDATE &&
            s->before->role == SIM_FOLLOWER &&
+           s->input->message.term == s->after->hard_state.term &&
            rules__report(s->how, ", though %u tells it to campaign",
                          s->input->from) &&
            sim_show_text(s->evidence, "it asks for", "pre-votes") &&
@@ -242,20 +272,31 @@ static bool pre_votes_on_transfer(const struct rule_step *s)
 
 /* --- snapshots ----------------------------------------------------------- */
 
-/* Returns the snapshot chunk that the leader sends after `response`, or NULL.
- * That is the first chunk again if the node said that it has nothing. */
-static const struct rec_message *next_chunk(const struct sim_recorder *rec,
-                                            const struct rec_message *response)
+/* A leader may send a chunk again by itself, but not so often in a row. */
+#define MIN_FIRST_CHUNKS 3u
+
+/* Returns whether the leader keeps sending the first chunk after `response`, as
+ * it does if the node says that it has nothing. */
+static bool stays_at_first_chunk(const struct rule_step *s,
+                                 const struct rec_message *response)
 {
+    const struct sim_recorder *rec = s->rec;
+    const struct sim_message *request = &s->input->message;
+    uint32_t count = 0;
     for (uint32_t i = sim_rec_sent_from(rec, response->arrived);
-         i < rec->n_messages; i++) {
+         i < rec->n_messages && count < MIN_FIRST_CHUNKS; i++) {
         const struct rec_message *sent = &rec->messages[i];
-        if (sent->from == response->to && sent->to == response->from &&
-            sent->message.kind == SIM_MESSAGE_INSTALL_REQUEST) {
-            return sent;
+        if (sent->from != response->to || sent->to != response->from ||
+            !sim_rec_may_be(sent, SIM_MESSAGE_INSTALL_REQUEST)) {
+            continue;
         }
+        if (sent->message.offset > 0 || sent->message.term != request->term ||
+            sent->message.place.index != request->place.index) {
+            return false;
+        }
+        count++;
     }
-    return NULL;
+    return count == MIN_FIRST_CHUNKS;
 }
 
 static bool ignores_snapshot(const struct rule_step *s)
@@ -271,10 +312,7 @@ static bool ignores_snapshot(const struct rule_step *s)
         response->message.granted || response->arrived == REC_NONE) {
         return false;
     }
-    const struct rec_message *next = next_chunk(s->rec, response);
-    return next != NULL && next->message.offset == 0 &&
-           next->message.term == request->term &&
-           next->message.place.index == request->place.index &&
+    return stays_at_first_chunk(s, response) &&
            rules__report(s->how,
                          ", and stores nothing of the snapshot up to %" PRIu64
                          ", though it has committed only up to %" PRIu64,

@@ -78,6 +78,9 @@ bool rules__grants(const struct rule_step *s, enum sim_message_kind kind);
  * describes that in `s->how` and `s->evidence`. */
 bool rules__lacks_own_commit(const struct rule_step *s);
 
+/* A mark: the node accepts a request to transfer its leadership. */
+bool rules__accepts_transfer(const struct rec_visit *visit);
+
 /* Returns the append_request that the step handles, for `s->request`. */
 struct rule_request rules__find_request(const struct rule_step *s);
 
@@ -87,6 +90,50 @@ bool rules__lacks_vote(const struct rule_message *m);
 
 /* Appends ", though its disk has term 3 and no vote" to `how`. Returns true. */
 bool rules__report_disk(const struct rule_message *m);
+
+/* --- inputs.c ------------------------------------------------------------ */
+
+/* These return whether a step may finish the work of earlier ones. A node has
+ * to declare that, unless a failed call has made it put off some work. */
+static inline bool rules__step_may_lag(const struct sim_recorder *rec,
+                                       const struct rec_record *r)
+{
+    return rec->machines[r->node].traits.exempt.late_outputs ||
+           r->exempt.failed_call;
+}
+
+static inline bool rules__may_lag(const struct rule_step *s)
+{
+    return rules__step_may_lag(s->rec, s->r);
+}
+
+/* Returns whether an earlier message accounts for the change of the log. */
+bool rules__may_store_earlier(const struct rule_step *s);
+
+/* Returns whether the step tells the sender of its append_request that it has
+ * the log of that leader up to `index`. */
+bool rules__acknowledges(const struct rule_step *s, uint64_t index);
+
+/* Returns the last step, not after `record`, in which the sender of a vote or
+ * pre-vote got a message that may have asked for it; or REC_NONE. */
+uint32_t rules__find_question(const struct sim_recorder *rec,
+                              const struct rec_message *grant, uint32_t record);
+
+/* Returns whether the step's grant may answer the request of the earlier step
+ * `asked`, because the node lags or repeats itself. */
+bool rules__may_answer(const struct rule_step *s,
+                       const struct rec_message *grant, uint32_t asked);
+
+/* Returns whether an earlier message may bring a newer term in this step. */
+bool rules__may_know_newer_term(const struct rule_step *s);
+
+/* Returns whether an earlier message may restart the timer in this step,
+ * because the node has got more such messages than it has set its timer since.
+ */
+bool rules__may_owe_timer(const struct rule_step *s);
+
+/* Returns whether a leader may have told the node to campaign in that step. */
+bool rules__may_be_told(const struct sim_recorder *rec, uint32_t campaign);
 
 /* --- positions.c --------------------------------------------------------- */
 

@@ -78,14 +78,15 @@ static bool ends_deferral(const struct rec_visit *visit)
            !defers_needlessly(visit->r);
 }
 
-static bool accepts_transfer(const struct rec_visit *visit)
+bool rules__accepts_transfer(const struct rec_visit *visit)
 {
     return visit->r->input == SIM_INPUT_TRANSFER && visit->r->accepted;
 }
 
 static bool works_on_transfer(const struct rec_visit *visit)
 {
-    return accepts_transfer(visit) || sends_transfer(visit->rec, visit->record);
+    return rules__accepts_transfer(visit) ||
+           sends_transfer(visit->rec, visit->record);
 }
 
 /* Returns for how long the leader has needlessly put off requests and taken
@@ -94,7 +95,8 @@ static uint64_t deferring_for_us(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
     const struct rec_record *r = s->r;
-    uint32_t asked = sim_rec_last(rec, r->node, s->record, accepts_transfer, 0);
+    uint32_t asked =
+        sim_rec_last(rec, r->node, s->record, rules__accepts_transfer, 0);
     if (asked != REC_NONE &&
         r->local_us - sim_rec_get(rec, asked)->local_us <= grace_period_us(s)) {
         return 0;
@@ -255,7 +257,7 @@ static bool leads_without_quorum(const struct rule_step *s)
         if (sent != NULL) {
             sim_set_add(&heard, sent->from);
         }
-        if (members == NULL || sim_configuration_is_quorum(members, &heard) ||
+        if (sim_rec_is_quorum(rec, s->record, &heard) ||
             sim_log_tree_configuration(rec->tree, step->tip) != latest) {
             return false;
         }

@@ -62,47 +62,12 @@ bool rules__is_misplaced(const struct sim_recorder *rec,
     return false;
 }
 
-/* has_open_request() looks back at most this many steps of a node. */
-#define RECENT_STEPS 64
-
-static int count_append_responses(const struct sim_recorder *rec,
-                                  uint32_t record)
-{
-    int count = 0;
-    SIM_REC_FOR_EACH_SENT (i, rec, record) {
-        count += rec->messages[i].message.kind == SIM_MESSAGE_APPEND_RESPONSE;
-    }
-    return count;
-}
-
-/* Returns whether an earlier request is unanswered. A node with threads may
- * finish it in this step, whose effects then belong to that request. */
-static bool has_open_request(const struct rule_step *s)
-{
-    const struct sim_recorder *rec = s->rec;
-    if (!s->machine->traits.exempt.interleaving) {
-        return false;
-    }
-    int open = 0;
-    uint32_t at = s->r->before;
-    for (int i = 0; i < RECENT_STEPS && open <= 0 && at != REC_NONE &&
-                    sim_rec_get(rec, at)->kind == REC_STEP;
-         i++, at = sim_rec_get(rec, at)->before) {
-        const struct rec_message *input = sim_rec_input(rec, at);
-        open += input != NULL &&
-                input->message.kind == SIM_MESSAGE_APPEND_REQUEST &&
-                input->message.term == s->input->message.term;
-        open -= count_append_responses(rec, at);
-    }
-    return open > 0;
-}
-
 struct rule_request rules__find_request(const struct rule_step *s)
 {
     const struct rec_message *sent = s->input;
     if (!rules__receives(s, SIM_MESSAGE_APPEND_REQUEST) ||
         !sim_rec_has_role(s->after, SIM_FOLLOWER, sent->message.term) ||
-        rules__is_misplaced(s->rec, sent) || has_open_request(s)) {
+        rules__is_misplaced(s->rec, sent)) {
         return (struct rule_request){.expected = SIM_NO_TIP};
     }
     uint64_t end = sent->message.place.index + sent->message.n_entries;
@@ -127,11 +92,11 @@ static bool drops_previous(const struct rule_step *s)
                s->request.prev.index;
 }
 
-/* Returns whether the step stores a request's entries, or says it has them. */
-static bool takes_request(const struct rule_step *s)
+/* Returns whether the step changes the log, and no earlier message can have
+ * asked for that. */
+static bool changes_log_for_request(const struct rule_step *s)
 {
-    return (changes_log(s) && !drops_previous(s)) ||
-           rules__grants(s, SIM_MESSAGE_APPEND_RESPONSE);
+    return changes_log(s) && !rules__may_store_earlier(s);
 }
 
 static void report_false_match(const struct rule_step *s, uint64_t index)
@@ -146,7 +111,13 @@ static bool skips_consistency_check(const struct rule_step *s)
 {
     struct sim_position prev = s->request.prev;
     if (s->request.expected == SIM_NO_TIP ||
-        sim_rec_has_entry(s->rec, s->tip_before, prev) || !takes_request(s)) {
+        sim_rec_has_entry(s->rec, s->tip_before, prev)) {
+        return false;
+    }
+    bool stores = !drops_previous(s) && changes_log_for_request(s);
+    bool reports_match = !sim_rec_has_entry(s->rec, s->r->tip, prev) &&
+                         rules__acknowledges(s, prev.index);
+    if (!stores && !reports_match) {
         return false;
     }
     sim_show_entry_at(s->evidence, "its log had", s->rec->tree, s->tip_before,
@@ -159,7 +130,7 @@ static bool skips_consistency_check(const struct rule_step *s)
             "Node %u deletes entries for a request that does not fit its log",
             s->r->node);
     }
-    if (changes_log(s)) {
+    if (stores) {
         sim_text_add(
             s->how, ", though the request follows %s, where its own log had %s",
             sim_phrase_entry(prev).text,
@@ -171,38 +142,24 @@ static bool skips_consistency_check(const struct rule_step *s)
     return true;
 }
 
-/* Returns whether each reply of success names an index below this one. */
-static bool acknowledges_less(const struct rule_step *s, uint64_t index)
-{
-    SIM_REC_FOR_EACH_SENT (i, s->rec, s->record) {
-        const struct sim_message *reply = &s->rec->messages[i].message;
-        if (reply->kind == SIM_MESSAGE_APPEND_RESPONSE && reply->granted &&
-            (reply->match_index == 0 || reply->match_index >= index)) {
-            return false;
-        }
-    }
-    return true;
-}
-
 static bool keeps_conflict(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
     sim_tip expected = s->request.expected;
-    if (expected == SIM_NO_TIP || s->machine->traits.exempt.late_outputs ||
-        sim_log_tree_contains(rec->tree, s->r->tip, expected) ||
-        !takes_request(s)) {
+    if (expected == SIM_NO_TIP ||
+        sim_log_tree_contains(rec->tree, s->r->tip, expected)) {
         return false;
     }
     uint64_t index = sim_log_tree_common(rec->tree, s->r->tip, expected) + 1;
-    /* It may answer an outdated request with what it has committed. */
-    if (!changes_log(s) && s->request.prev.index < s->before->commit_index &&
-        acknowledges_less(s, index)) {
+    /* A node that lags may be in the middle of the request. */
+    bool stores = changes_log(s) && !drops_previous(s) && !rules__may_lag(s);
+    if (!stores && !rules__acknowledges(s, index)) {
         return false;
     }
     sim_show_entry_at(s->evidence, "its log has", rec->tree, s->r->tip, index);
     sim_show_entry_at(s->evidence, "the leader has", rec->tree, expected,
                       index);
-    if (changes_log(s)) {
+    if (stores) {
         sim_tip other = sim_log_tree_ancestor(rec->tree, expected, index);
         bool alike = sim_rec_has_entry(rec, s->r->tip,
                                        sim_log_tree_position(rec->tree, other));
@@ -227,6 +184,7 @@ static bool appends_beyond_request(const struct rule_step *s)
     uint64_t last = sim_log_tree_position(s->rec->tree, s->r->tip).index;
     return last > s->request.end &&
            last > sim_log_tree_position(s->rec->tree, s->tip_before).index &&
+           changes_log_for_request(s) &&
            rules__report(s->how,
                          ", though the request has entries up to %" PRIu64
                          " only",
@@ -253,6 +211,7 @@ static bool deletes_match(const struct rule_step *s)
     end = s->request.end < end ? s->request.end : end;
     return sim_log_tree_ancestor(tree, s->tip_before, end) ==
                sim_log_tree_ancestor(tree, s->request.expected, end) &&
+           changes_log_for_request(s) &&
            rules__report(s->how,
                          ", though none of them conflicted with the request") &&
            sim_show_tip(s->evidence, "it deletes up to", tree, s->tip_before) &&
@@ -424,19 +383,19 @@ static const struct sim_rule rules[] = {
      "index with the term that the leader names, and keeps the entries before "
      "that index (paper, 5.3).",
      .fault = "accepts a request that does not fit its log",
-     .step = skips_consistency_check, .trusts_position = true,
-     .is_exempt = may_save_late, .off_with = SIM_OFF_NO_MESSAGE_READ},
+     .step = skips_consistency_check, .is_exempt = may_save_late,
+     .trusts_position = true, .off_with = SIM_OFF_NO_MESSAGE_READ},
     {"conflict_is_deleted", SIM_SAFETY, REC_FACT_LOG,
      "A follower deletes an entry that conflicts with a new one, and all that "
      "follow it, and appends the entries that it lacks (paper, Figure 2).",
-     .fault = "does not take over the leader's entries",
-     .is_exempt = may_save_late, .step = keeps_conflict,
-     .trusts_position = true, .by_states = rules__keeps_other_entry},
+     .fault = "does not take over the leader's entries", .step = keeps_conflict,
+     .is_exempt = may_save_late, .trusts_position = true,
+     .by_states = rules__keeps_other_entry},
     {"appends_what_is_sent", SIM_SAFETY, REC_FACT_LOG,
      "A follower appends the entries of a request that its log does not have, "
      "each at its own index (paper, Figure 2).",
-     .fault = "appends more than it was sent", .is_exempt = may_save_late,
-     .step = appends_beyond_request, .trusts_position = true,
+     .fault = "appends more than it was sent", .step = appends_beyond_request,
+     .is_exempt = may_save_late, .trusts_position = true,
      .by_states = rules__appends_as_follower,
      .off_with = SIM_OFF_NO_MESSAGE_READ},
     {"no_match_is_deleted", SIM_SAFETY, REC_FACT_LOG,

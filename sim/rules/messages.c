@@ -10,6 +10,7 @@
 #include "sim/model/log_tree.h"
 #include "sim/model/phrases.h"
 #include "sim/node.h"
+#include "sim/record/index.h"
 #include "sim/rules/internal.h"
 
 /* A follower counts as reachable once it has sent this many answers. */
@@ -89,6 +90,21 @@ static bool has_match(const struct rule_message *m, sim_tip tip)
            sim_log_tree_contains(m->rec->tree, tip, entry);
 }
 
+/* Returns whether the disk lacks the entries that the message acknowledges. Of
+ * a late one, only the index is known, and only while the disk is in its term.
+ */
+static bool lacks_entries(const struct rule_message *m)
+{
+    const struct sim_message *message = &m->sent->message;
+    if (promises_entries(m)) {
+        return !has_match(m, m->disk->tip);
+    }
+    return sim_rec_is_acknowledgement(message) &&
+           m->disk->disk.term == message->term &&
+           sim_log_tree_position(m->rec->tree, m->disk->tip).index <
+               message->match_index;
+}
+
 /* Returns whether a message promises a term, vote or entry not yet on disk. */
 static bool leaves_too_early(const struct rule_message *m)
 {
@@ -97,7 +113,7 @@ static bool leaves_too_early(const struct rule_message *m)
         (m->disk->disk.term < message->term && promises_term(message))) {
         return rules__report_disk(m);
     }
-    if (!promises_entries(m) || has_match(m, m->disk->tip)) {
+    if (!lacks_entries(m)) {
         return false;
     }
     sim_show_entry_at(m->evidence, "its disk has", m->rec->tree, m->disk->tip,
@@ -174,17 +190,37 @@ static bool sends_without_leading(const struct rule_message *m)
                          sim_role_name(m->made->view.role));
 }
 
+/* Returns the earliest step in which the node may have decided on the order to
+ * campaign, or REC_NONE if that is not known. */
+static uint32_t find_decision(const struct rule_message *m)
+{
+    const struct sim_recorder *rec = m->rec;
+    if (m->sent->message.term < m->made->view.hard_state.term) {
+        return REC_NONE;
+    }
+    if (!rules__step_may_lag(rec, m->made)) {
+        return m->sent->made;
+    }
+    uint32_t accepted = sim_rec_last(rec, m->sent->from, m->sent->made,
+                                     rules__accepts_transfer, 0);
+    return accepted >= sim_rec_standing_since(rec, m->sent->made) ? accepted
+                                                                  : REC_NONE;
+}
+
 /* Returns whether the target has not acknowledged the leader's log. A removed
  * leader may be in a hurry, so for it the committed entries are enough. */
 static bool transfers_too_early(const struct rule_message *m)
 {
-    if (m->sent->message.kind != SIM_MESSAGE_TIMEOUT_NOW) {
+    uint32_t decided = m->sent->message.kind == SIM_MESSAGE_TIMEOUT_NOW
+                           ? find_decision(m)
+                           : REC_NONE;
+    if (decided == REC_NONE) {
         return false;
     }
-    struct sim_position last =
-        m->made->view.role == SIM_LEADER
-            ? m->made->view.last
-            : sim_rec_last_committed(m->rec, m->sent->made);
+    const struct sim_view *view = &sim_rec_get(m->rec, decided)->view;
+    struct sim_position last = view->role == SIM_LEADER
+                                   ? view->last
+                                   : sim_rec_last_committed(m->rec, decided);
     struct sim_set has =
         sim_rec_acknowledged(m->rec, m->sent->made, last.index);
     if (last.index == 0 || sim_set_has(&has, m->sent->to)) {

@@ -108,8 +108,7 @@ static uint32_t find_lease_start(const struct sim_recorder *rec,
                 sim_set_add(&set, other);
             }
         }
-        if (asked[node] != REC_NONE &&
-            sim_configuration_is_quorum(members, &set) &&
+        if (asked[node] != REC_NONE && sim_rec_is_quorum(rec, record, &set) &&
             (found == REC_NONE || asked[node] > found)) {
             found = asked[node];
         }
@@ -224,7 +223,7 @@ static uint64_t least_committed(const struct sim_recorder *rec, uint32_t record,
          i < rec->n_messages && rec->messages[i].made < record; i++) {
         const struct rec_message *sent = &rec->messages[i];
         if (sent->from == sim_rec_get(rec, record)->node &&
-            sent->message.kind == SIM_MESSAGE_READ_REQUEST &&
+            sim_rec_may_be(sent, SIM_MESSAGE_READ_REQUEST) &&
             sent->arrived != REC_NONE && sent->arrived < record) {
             least = sim_min(
                 least, sim_rec_view_before(rec, sent->arrived).commit_index);
@@ -417,18 +416,21 @@ static bool reads_locally(const struct rule_step *s, uint32_t asked)
 }
 
 /* Returns whether no majority had answered at any moment since the read, by the
- * members at that moment. They may have changed before the answer. */
+ * members at that moment. They may have changed before the answer. A leader
+ * that has stepped down may pass the read on, and then needs only one reply. */
 static bool reads_unconfirmed(const struct rule_step *s, uint32_t asked)
 {
     const struct sim_recorder *rec = s->rec;
-    if (!still_leads(s, asked) || sim_rec_get(rec, asked)->lease) {
+    if (is_forwarded(s, asked) || sim_rec_get(rec, asked)->lease) {
         return false;
     }
     for (uint32_t at = s->record; at != REC_NONE && at >= asked;
          at = sim_rec_get(rec, at)->before) {
         struct sim_set heard = all_responders(rec, asked, at);
-        const struct sim_configuration *members = sim_rec_members_of(rec, at);
-        if (members == NULL || sim_configuration_is_quorum(members, &heard)) {
+        bool has_stepped_down =
+            at > asked && sim_rec_view_before(rec, at).role != SIM_LEADER;
+        if (sim_rec_is_quorum(rec, at, &heard) ||
+            (has_stepped_down && sim_set_count(&heard) > 1)) {
             return false;
         }
     }
@@ -513,7 +515,7 @@ static const struct sim_rule rules[] = {
      "A follower answers a read only after it has asked the leader how far it "
      "has to apply the log for that (dissertation, 6.4).",
      .fault = "answers a read without a reply from the leader",
-     .read = reads_locally, .off_with = SIM_OFF_SOME_MESSAGES_UNREAD},
+     .read = reads_locally, .off_with = SIM_OFF_NO_MESSAGE_READ},
     {"read_after_own_entry", SIM_SAFETY, REC_FACT_READ_READY,
      "A leader serves reads only once an entry of its own term is committed "
      "(dissertation, 6.4).",
@@ -533,7 +535,7 @@ static const struct sim_rule rules[] = {
      "A leader answers a read only after a majority has answered a message "
      "that it sent after the read arrived (dissertation, 6.4).",
      .fault = "answers a read that no majority confirmed",
-     .read = reads_unconfirmed, .off_with = SIM_OFF_SOME_MESSAGES_UNREAD},
+     .read = reads_unconfirmed, .off_with = SIM_OFF_NO_MESSAGE_READ},
 };
 
 const struct sim_rule_group rules__reads = {

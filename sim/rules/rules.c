@@ -124,6 +124,20 @@ static inline bool breaks_in_step(const struct sim_rule *rule,
     return s->is_indirect && rule->by_states != NULL && rule->by_states(s);
 }
 
+/* Returns the position of the first read that breaks the rule, or their count.
+ */
+static size_t find_guilty_read(const struct sim_rule *rule,
+                               const struct rule_step *s)
+{
+    for (size_t i = 0; rule->read != NULL && i < s->r->n_ready; i++) {
+        uint32_t asked = sim_rec_find_read(s->rec, s->record, i);
+        if (asked != REC_NONE && rule->read(s, asked)) {
+            return i;
+        }
+    }
+    return s->r->n_ready;
+}
+
 static bool is_broken(const struct sim_rule *rule, const struct rule_step *s)
 {
     if (s->r->kind == REC_START) {
@@ -136,13 +150,7 @@ static bool is_broken(const struct sim_rule *rule, const struct rule_step *s)
     if (breaks_in_step(rule, s)) {
         return true;
     }
-    for (size_t i = 0; rule->read != NULL && i < s->r->n_ready; i++) {
-        uint32_t asked = sim_rec_find_read(s->rec, s->record, i);
-        if (asked != REC_NONE && rule->read(s, asked)) {
-            return true;
-        }
-    }
-    return false;
+    return find_guilty_read(rule, s) < s->r->n_ready;
 }
 
 static bool is_on(const struct sim_rule *rule, const struct sim_recorder *rec,
@@ -277,6 +285,19 @@ const struct sim_rule *sim_rules_check_record(const struct sim_recorder *rec,
                                               struct sim_text *how)
 {
     return check_record(rec, record, how, NULL);
+}
+
+size_t sim_rules_guilty_read(const struct sim_recorder *rec, uint32_t record)
+{
+    const struct sim_rule *rule = sim_rules_check_record(rec, record, NULL);
+    if (rule == NULL) {
+        return 0;
+    }
+    char buffer[HOW_SIZE];
+    struct sim_text how = sim_text_in(buffer, sizeof buffer);
+    const struct rule_step s = step_of(rec, record, &how);
+    size_t position = find_guilty_read(rule, &s);
+    return position < s.r->n_ready ? position : 0;
 }
 
 static const struct sim_rule *misled_rule(const struct rule_step *s)

@@ -100,6 +100,10 @@ const struct sim_rule *sim_rules_check_message(const struct sim_recorder *rec,
                                                uint32_t number,
                                                struct sim_text *how);
 
+/* Returns the position, among the reads that the step answers, of the first
+ * that breaks the step's rule. It is 0 if none does. */
+size_t sim_rules_guilty_read(const struct sim_recorder *rec, uint32_t record);
+
 /* Returns the broken rule or NULL, and fills in a headline and evidence. It
  * checks the message `number`, or `record` if `number` is REC_NONE. */
 const struct sim_rule *sim_rules_show(const struct sim_recorder *rec,

@@ -489,7 +489,7 @@ static bool is_on_minority(const struct rule_step *s, sim_tip entry,
         sim_set_add(holders, r->node);
         if ((at < s->record && r->view.commit_index >= index) ||
             sim_rec_members_of(rec, at) != members ||
-            sim_configuration_is_quorum(members, holders)) {
+            sim_rec_is_quorum(rec, s->record, holders)) {
             return false;
         }
     }

@@ -48,7 +48,8 @@ static uint64_t believes_in_leader(const struct rec_visit *visit)
 
 static bool may_believe_in_leader(const struct rule_step *s)
 {
-    return sim_rec_fold(s->rec, s->r->node, s->record - 1, believes_in_leader,
+    return s->after->leader != SIM_NONE ||
+           sim_rec_fold(s->rec, s->r->node, s->record - 1, believes_in_leader,
                         0) != 0;
 }
 
@@ -105,65 +106,47 @@ static bool reveals_term(const struct rule_step *s)
     return false;
 }
 
-static bool is_answer_to(const struct rec_message *sent, uint32_t leader)
-{
-    return sent->to == leader &&
-           sent->message.kind == SIM_MESSAGE_APPEND_RESPONSE;
-}
-
-/* A fold, as a signed number: the node's answers to the leader `subject` since
- * its start, less all that it got from that leader. */
-static uint64_t surplus_of_answers(const struct rec_visit *visit)
-{
-    const struct sim_recorder *rec = visit->rec;
-    const struct rec_message *got = sim_rec_input(rec, visit->record);
-    uint64_t surplus = visit->r->kind == REC_STEP ? visit->so_far : 0;
-    SIM_REC_FOR_EACH_SENT (i, rec, visit->record) {
-        surplus += is_answer_to(&rec->messages[i], visit->subject);
-    }
-    return surplus - (got != NULL && got->from == visit->subject);
-}
-
-/* A mark: the node starts, or stays behind the term of `subject`'s message. */
-static bool stays_behind(const struct rec_visit *visit)
+/* A fold: 1 more than the lowest term in which `subject` may have sent the node
+ * a leader's request since its start, or 0 if it has sent none. */
+static uint64_t oldest_request(const struct rec_visit *visit)
 {
     const struct rec_message *got = sim_rec_input(visit->rec, visit->record);
-    return visit->r->kind == REC_START ||
-           (got != NULL && got->from == visit->subject &&
-            got->message.term > visit->r->view.hard_state.term);
+    uint64_t so_far = visit->r->kind == REC_STEP ? visit->so_far : 0;
+    if (!sim_rec_may_be(got, SIM_MESSAGE_APPEND_REQUEST) &&
+        !sim_rec_may_be(got, SIM_MESSAGE_INSTALL_REQUEST)) {
+        return so_far;
+    }
+    uint64_t value = got->message.term + 1;
+    bool is_older = so_far == 0 || value < so_far;
+    return got->from == visit->subject && is_older ? value : so_far;
 }
 
-/* Returns whether the leader of the step's request got more answers from the
- * node than it sent requests in terms that the node has reached. The node has
- * then seen a newer term, whenever its threads ran. One more answer is allowed,
- * because an adapter may show the term only when it gets the lock. */
+/* Returns whether the node answers the leader of the step's request, although
+ * that has never sent it a request of a term that it has reached. The node has
+ * then seen a newer term, whenever its threads ran. */
 static bool answers_newer_leader(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
-    uint32_t node = s->r->node;
     uint32_t leader = s->input->from;
     uint64_t term = s->after->hard_state.term;
-    if (!rules__receives(s, SIM_MESSAGE_APPEND_REQUEST) ||
-        sim_rec_first_sent(rec, s->record, SIM_MESSAGE_APPEND_RESPONSE) ==
-            NULL) {
+    if (!rules__receives(s, SIM_MESSAGE_APPEND_REQUEST)) {
         return false;
     }
+    bool answers_in_old_term = false;
     SIM_REC_FOR_EACH_SENT (i, rec, s->record) {
-        const struct rec_message *sent = &rec->messages[i];
-        if (is_answer_to(sent, leader) && sent->message.granted &&
-            sent->message.term > term) {
+        const struct sim_message *reply = &rec->messages[i].message;
+        if (rec->messages[i].to != leader ||
+            reply->kind != SIM_MESSAGE_APPEND_RESPONSE) {
+            continue;
+        }
+        if (reply->granted && reply->term > term) {
             return true;
         }
+        answers_in_old_term |= reply->term <= term;
     }
-
-    int64_t surplus =
-        (int64_t)sim_rec_fold(rec, node, s->record, surplus_of_answers, leader);
-    for (uint32_t at = sim_rec_last(rec, node, s->record, stays_behind, leader);
-         surplus <= 1 && sim_rec_get(rec, at)->kind == REC_STEP;
-         at = sim_rec_last(rec, node, at - 1, stays_behind, leader)) {
-        surplus += sim_rec_input(rec, at)->message.term > term;
-    }
-    return surplus > 1;
+    return answers_in_old_term &&
+           sim_rec_fold(rec, s->r->node, s->record, oldest_request, leader) >
+               term + 1;
 }
 
 static bool ignores_higher_term(const struct rule_step *s)
@@ -264,13 +247,25 @@ static bool sends_second_vote(const struct rule_message *m)
            m->disk->disk.vote != SIM_NONE && rules__report_disk(m);
 }
 
+/* Returns whether the node that has the vote may have asked for it. */
+static bool may_have_asked(const struct rule_step *s,
+                           struct sim_hard_state vote)
+{
+    if (s->input != NULL && s->input->from == vote.vote) {
+        return true;
+    }
+    uint32_t newest = sim_rec_newest_from(s->rec, s->record, vote.vote);
+    return rules__may_lag(s) &&
+           newest >= sim_rec_first_in_term(s->rec, vote.vote, vote.term);
+}
+
 static bool has_unrequested_vote(const struct rule_step *s)
 {
     struct sim_hard_state had = s->before->hard_state;
     struct sim_hard_state has = s->after->hard_state;
     return has.term > had.term && has.vote != SIM_NONE &&
            has.vote != s->r->node && !s->machine->traits.exempt.late_outputs &&
-           (s->input == NULL || s->input->from != has.vote) &&
+           !may_have_asked(s, has) &&
            rules__report(
                s->how,
                ", and %s for %u, which did not request one in that term",
@@ -288,7 +283,8 @@ static bool votes_for_older_log(const struct rule_step *s)
     struct sim_hard_state has = s->after->hard_state;
     return rules__receives(s, SIM_MESSAGE_VOTE_REQUEST) &&
            (had.term != has.term || had.vote != has.vote) &&
-           has.vote == s->input->from && !s->r->has_unshown_log &&
+           has.vote == s->input->from && has.term == s->input->message.term &&
+           !s->r->has_unshown_log &&
            (has.vote != had.vote || !s->machine->traits.exempt.carried_vote ||
             proves_vote(s->rec, s->record, has)) &&
            sim_position_compare(s->input->message.place, s->before->last) < 0 &&
@@ -304,13 +300,19 @@ static bool votes_for_older_log(const struct rule_step *s)
 /* Returns whether a candidate falsely tells voters to forget their leader. */
 static bool claims_transfer(const struct rule_step *s)
 {
-    if (s->after->role != SIM_CANDIDATE ||
-        rules__receives(s, SIM_MESSAGE_TIMEOUT_NOW)) {
+    uint64_t term = s->after->hard_state.term;
+    if (s->after->role != SIM_CANDIDATE) {
         return false;
     }
     const struct rec_message *request =
         sim_rec_first_sent(s->rec, s->record, SIM_MESSAGE_VOTE_REQUEST);
-    return request != NULL && request->message.granted &&
+    if (request == NULL || !request->message.granted ||
+        request->message.term != term) {
+        return false;
+    }
+    uint32_t campaign =
+        sim_rec_find_campaign(s->rec, s->r->node, term, s->record);
+    return campaign != REC_NONE && !rules__may_be_told(s->rec, campaign) &&
            rules__report(s->how,
                          "; it tells the voters that its leader told it to "
                          "campaign, though none did") &&
@@ -350,7 +352,7 @@ static bool ignores_own_majority(const struct rule_step *s)
         s->r->exempt.failed_call) {
         return false;
     }
-    struct sim_set votes = sim_rec_votes(s->rec, s->record, NULL);
+    struct sim_set votes = sim_rec_sure_votes(s->rec, s->record);
     return (gets_vote || sim_set_count(&votes) > 1) &&
            report_if_majority(
                s, &votes,
@@ -463,10 +465,15 @@ static bool leads_as_non_voter(const struct rule_step *s)
            sim_show_members(s->evidence, "members", members);
 }
 
-static bool asks_for_pre_votes(const struct sim_recorder *rec, uint32_t record)
+static bool may_ask_for_pre_votes(const struct sim_recorder *rec,
+                                  uint32_t record)
 {
-    return sim_rec_first_sent(rec, record, SIM_MESSAGE_PRE_VOTE_REQUEST) !=
-           NULL;
+    SIM_REC_FOR_EACH_SENT (i, rec, record) {
+        if (sim_rec_may_be(&rec->messages[i], SIM_MESSAGE_PRE_VOTE_REQUEST)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 static bool asks_for_or_gets_pre_vote(const struct rec_visit *visit)
@@ -474,7 +481,7 @@ static bool asks_for_or_gets_pre_vote(const struct rec_visit *visit)
     const struct rec_message *got = sim_rec_input(visit->rec, visit->record);
     return (got != NULL && got->message.granted &&
             got->message.kind == SIM_MESSAGE_PRE_VOTE_RESPONSE) ||
-           asks_for_pre_votes(visit->rec, visit->record);
+           may_ask_for_pre_votes(visit->rec, visit->record);
 }
 
 static bool ignores_won_pre_vote(const struct rule_step *s)
@@ -489,7 +496,7 @@ static bool ignores_won_pre_vote(const struct rule_step *s)
     sim_set_add(&votes, node);
     for (uint32_t at =
              sim_rec_last(rec, node, s->record, asks_for_or_gets_pre_vote, 0);
-         at != REC_NONE && !asks_for_pre_votes(rec, at);
+         at != REC_NONE && !may_ask_for_pre_votes(rec, at);
          at = sim_rec_last(rec, node, at - 1, asks_for_or_gets_pre_vote, 0)) {
         const struct rec_message *sent = sim_rec_input(rec, at);
         if (sent->message.term == s->after->hard_state.term + 1) {
@@ -559,7 +566,8 @@ static const struct sim_rule rules[] = {
      "A server that has the pre-votes of a majority of the voters campaigns "
      "(dissertation, 9.6).",
      .fault = "wins the pre-vote, but does not campaign",
-     .step = ignores_won_pre_vote, .off_with = SIM_OFF_NO_MESSAGE_READ},
+     .step = ignores_won_pre_vote,
+     .off_with = SIM_OFF_LATE_MESSAGES | SIM_OFF_NO_MESSAGE_READ},
 };
 
 const struct sim_rule_group rules__votes = {

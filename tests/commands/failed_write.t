@@ -38,3 +38,20 @@ A follower whose write has failed may take the entries back from the log in its 
   $ errors=0% verdict '"heal": "network"'
   "verdict":"unexpected"
   "check":"committed_on_quorum.committed_entry_dropped"
+
+## An entry whose write has failed is not shown as stored, and the leader that counted it is named (all)
+
+This Raft ignores a failed write. Node 2 is the last to lose the entry, but it has never acknowledged it.
+
+  $ sed 's/^            os._exit(1)/            pass/' ../tests/python/threaded_raft.py >threaded_raft.py
+  $ scenario '"workload": {"clients": 0, "sessions": false}, "expect": {"progress_within": "never"},
+  >   "disk": {"loses_unsynced": true, "unfinished_writes": "lost"},
+  >   "faults": [{"at": "0s", "expire_timer": 1}, {"at": "100ms", "disk": {"nodes": 1, "full": true}},
+  >     {"at": "100ms", "disk": {"nodes": 2, "fsync": "1s"}}, {"at": "101ms", "propose": {"to": 1, "key": "k0"}},
+  >     {"at": "200ms", "crash": 1, "for": "10ms"}, {"at": "200ms", "crash": 2, "for": "100ms"}]' >counts.json
+  $ raftsim explain counts.json --node threaded.py | unwrap |
+  >   pick -o 'a write to its disk fails|acknowledged by [^)]*\)|Node . restarted without|node . appends to its log'
+  a write to its disk fails
+  acknowledged by 3 (1 of 3 voters)
+  Node 1 restarted without
+  node 1 appends to its log

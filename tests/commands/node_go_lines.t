@@ -175,22 +175,21 @@ A restart does not lose a vote that the node has never recorded.
   committed beyond the end of its log
   line: s.commit = len(s.log)
 
-## A deviation has its statement, and a setter does not join two defects (all)
+## A setter does not join two defects (all)
 
-With this rate of loss, one of the first runs commits an entry of an old term without harm. The harm of an attack is waived.
+With this rate of loss, one of the first runs commits an entry of an old term, and an attack makes that do harm.
 
   $ cp -r ../tests/nodes/lab/ wrong; sed -i 's/; batch.Settled < end {/; false {/' wrong/raft/replication.go
   $ raftsim build-go wrong -o lab 2>/dev/null
-  $ raftsim test --node './lab figure-8' --runs 10 --set network.drop=3% --allow leader_completeness -j 1 -qv --no-shrink |
+  $ raftsim test --node './lab figure-8' --runs 10 --set network.drop=3% -j 1 -qv --no-shrink |
   >     sed -En '/raftsim held a thread/,/^ +>/d
   >         s/^\[[0-9]\] ([A-Za-z]+).*/\1/p; s/^ +> +[0-9]+ +//p; s/.*called from.* (Raft.(count|Extend))/\1/p'
   UNSAFE
   r.settled = index
   Raft.Extend
-  deviates
+  UNSAFE
   r.settled = index
   Raft.count
-  allowed
   [1]
 
 ## A refusal is not taken for an acknowledgement if all requests get it (all)

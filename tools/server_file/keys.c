@@ -365,6 +365,9 @@ const struct sim_key server__top_keys[] = {
              "characters, and 82,000 in `test/large-values`, which the server "
              "may refuse. If a test fails only because the server has a lower "
              "limit, raftsim prints the limit in place of the failure."},
+    {"commits_on_half", &scenario__flag, OF_FILE(commits_on_half),
+     .text = "`true` if the server commits on half of an even number of "
+             "voters, except during a change of the members."},
     {"leases", &scenario__flag, OF_FILE(leases),
      .text = "`true` if the server reads by lease. Tests then do not let the "
              "nodes' monotonic clocks drift apart."},

@@ -110,6 +110,7 @@ struct sim_server_file {
     bool state;                 /* Glue reports its role, term and log. */
     bool shows_vote, snapshots; /* The glue also reports votes; snapshots. */
     bool leases;                /* The server reads by lease. */
+    bool commits_on_half;       /* Half of an even cluster is its quorum. */
     bool detects_damage;        /* It notices a flipped bit in its files. */
     struct {
         bool members, transfer; /* Membership changes; leadership transfer. */

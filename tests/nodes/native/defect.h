@@ -2,6 +2,7 @@
 //
 // Elections, replication and membership changes:
 //   even_majority   Half of the members count as a majority.
+//   half_commits    Half of the members commit an entry.
 //   removed_vote    Nodes that are not members count towards a majority.
 //   figure_8        A leader commits entries of earlier terms by counting.
 //   race            A leader unlocks between checking its role and appending.

@@ -265,6 +265,26 @@ static const char *members_at_commit(enum variant variant)
     return finish(c);
 }
 
+static const char *commits_on_half(enum variant variant)
+{
+    struct paper *c = paper_start_with_leader(3);
+    struct sim_configuration members = c->servers[1].members;
+    struct sim_node_type type = type_of(NULL, SIM_ASSUMES_COMMITS_ON_HALF);
+    sim_checker_set_type(c->checker, &type);
+    WITHHOLD(c->checker->exempt.commits_on_half, variant);
+    sim_set_remove(&members.voters, 3);
+    paper_change(c, 1, &members);
+    paper_store(c, 1);
+    if (variant != DEFECT) {
+        paper_replicate(c, 1, 2);
+        paper_commit(c, 1, 4);
+    }
+    paper_append(c, 1, "d");
+    paper_store(c, 1);
+    paper_commit(c, 1, 5);
+    return finish(c);
+}
+
 static const char *failed_write(enum variant variant)
 {
     struct paper *c = start(type_of(&synced_storage_program, 0));
@@ -416,6 +436,7 @@ static const struct cases {
     {"hidden_log", .run = hidden_log},
     {"hidden_commit_index", .run = hidden_commit_index},
     {"members_at_commit", .run = members_at_commit},
+    {"commits_on_half", .run = commits_on_half},
     {"skipped_entries", .run = skipped_entries},
     {"call_timeouts", .run = call_timeouts},
     {"failed_write", .run = failed_write},

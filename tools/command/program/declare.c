@@ -49,6 +49,7 @@ static const struct flag assumptions[] = {
     {"members_at_commit", SIM_ASSUMES_MEMBERS_AT_COMMIT},
     {"heartbeats_apart", SIM_ASSUMES_HEARTBEATS_APART},
     {"steady_clocks", SIM_ASSUMES_STEADY_CLOCKS},
+    {"commits_on_half", SIM_ASSUMES_COMMITS_ON_HALF},
     {NULL, 0},
 };
 

@@ -37,7 +37,8 @@ const struct help_line program_declaration_keys[] = {
      "`members_at_commit`: members change when their entry is committed. "
      "`heartbeats_apart`: heartbeats name no previous entry. `steady_clocks`: "
      "its service reads by lease, so portable runs keep the monotonic clocks "
-     "together."},
+     "together. `commits_on_half`: half of an even number of voters are a "
+     "quorum, except in elections and during a change of the members."},
     {"promises", "List of the settings that it obeys, and is held to: "
                  "`timeouts`, `message_limits`, `catch_up`. With "
                  "`follower_reads`, every member serves reads."},

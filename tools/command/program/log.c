@@ -11,6 +11,7 @@
 #include "sim/base/numbers.h"
 #include "sim/configuration.h"
 #include "sim/model/phrases.h"
+#include "sim/node/half.h"
 #include "tools/command/program/internal.h"
 
 static void truncate_copy(struct program_log *log, uint64_t n_entries)
@@ -129,7 +130,9 @@ static bool is_own_quorum(const struct program_node *node)
         node, last_members(node->log.entries, node->log.n_entries));
     struct sim_set self = {{0}};
     sim_set_add(&self, node->options.id);
-    return sim_configuration_is_quorum(&members, &self);
+    return sim_configuration_is_quorum(&members, &self) ||
+           ((node->base.type->assumes & SIM_ASSUMES_COMMITS_ON_HALF) != 0 &&
+            sim_is_half(&members, &self));
 }
 
 /* --- snapshots ------------------------------------------------------------ */

@@ -221,7 +221,8 @@ void declaration_put(struct sim_json_writer *line)
     PUT_LIST(line, "assumes",
              {"members_at_commit", settings.features.members_at_commit},
              {"ticks", true}, {"late_messages", true},
-             {"steady_clocks", settings.leases});
+             {"steady_clocks", settings.leases},
+             {"commits_on_half", settings.commits_on_half});
     PUT_LIST(line, "offers", {"snapshots", true}, {"reads", true},
              {"members", true}, {"joint", true}, {"transfer", true});
     if (settings.state) {

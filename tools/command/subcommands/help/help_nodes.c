@@ -104,8 +104,9 @@ static const struct help_line adapter_declarations[] = {
      "What the library assumes; the simulator then guarantees it: links that "
      "keep the order of messages (see /network/fifo), a term and a vote that "
      "are durable at once, the members in the first entry. Also that the "
-     "library counts ticks, and that its members change when the entry is "
-     "committed. It is then checked by that rule."},
+     "library counts ticks, that its members change when the entry is "
+     "committed, and that it commits on half of an even cluster. It is then "
+     "checked by that rule."},
     {"shows",
      "What inspect() returns. The simulator infers the rest from messages, "
      "writes and applied entries. A property that cannot be checked in this "

@@ -68,6 +68,10 @@ class Node:
     # True if read() relies on a lease. Tests then keep the monotonic clocks together.
     leases = False
 
+    # True if the Raft commits on half of an even number of voters, such as two of four.
+    # It still needs a majority to elect a leader, and during a change of the members.
+    commits_on_half = False
+
     # True if the Raft notices a flipped bit in its files, and then ends or repairs
     # itself. 'raftsim test' then also corrupts files, in its topic "corruption".
     detects_damage = False
