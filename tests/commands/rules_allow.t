@@ -120,3 +120,81 @@ This sole voter has all the votes that it needs, but it does not note its own.
   $ broken alone.json; unwrap <explained | pick -o 'not a majority of [a-z ]*1' | uniq
   leads, but shows no vote for itself
   not a majority of voter 1
+
+## An extra message beside a vote is not that vote (all)
+
+  $ extra='s/^    sim_adapter_put_bytes(node, m, m->size);/if (summary.kind == SIM_MESSAGE_VOTE_RESPONSE) { sim_adapter_put_bytes(node, "", 0); sim_adapter_send(node, to, \&(struct sim_message){.kind = SIM_MESSAGE_OTHER}); }\n&/'
+  $ skips='s/^    raft_receive(node->raft, from, sim_adapter_get_bytes(node, NULL));/const void *bytes = sim_adapter_get_bytes(node, NULL); if (bytes != NULL) raft_receive(node->raft, from, bytes);/'
+  $ change "$extra" "$skips"; grep -c SIM_MESSAGE_OTHER my_node.c; broken test/churn
+  1
+  nothing
+  $ change "$extra" "$skips" 's/is_majority(raft, votes)/is_majority(raft, votes - 1)/'; broken test/churn
+  has a majority, but does not lead
+
+## A second vote for one candidate may wait for its sync (all)
+
+  $ scenario '"duration": "100ms", "workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": 1}],
+  >   "expect": {"commits_at_least": 100}' | sed 's/"duration": "1s", //' >s.json
+  $ parts() { raftsim explain s.json --node "python3 -S $1" | pick -o '^(The rule that was broken|Another observation|Messages from)|granted no vote'; }
+  $ parts ../tests/nodes/complete.py
+  Messages from
+  [1]
+
+This node also waits anew when it refuses a vote. That was not traced to the miss, so it comes last.
+
+  $ sed 's/^    def on_vote_request(self, sender, m):/&\n        self.wait()/' ../tests/nodes/complete.py >waits.py
+  $ parts waits.py
+  Messages from
+  Another observation
+  granted no vote
+  [1]
+
+## Of several reads in one step, the unconfirmed one is named (all)
+
+A read joins the round that is under way.
+
+  $ sed 's/self.reads.append((event."id"., self.round))/self.reads.append((event["id"], self.reads[0][1] if self.reads else self.round))/' ../tests/nodes/complete.py >joins.py
+  $ scenario '"network": {"delay": "10ms"}, "workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": 1},
+  >   {"at": "500ms", "read": {"to": 1, "key": "a"}}, {"at": "515ms", "read": {"to": 1, "key": "b"}}]' >s.json
+  $ raftsim explain s.json --rules --node 'python3 -S joins.py' | unwrap | pick -o 'answers the read of client . and 1 more|after [a-z0-9 ]* had answered'
+  answers the read of client 2 and 1 more
+  after no node had answered
+  [1]
+
+## Each of many reads in one step is checked, also if the replies wait for a sync (all)
+
+This leader takes any reply for a confirmation of all reads. The replies are to a write from before the reads.
+
+  $ sed 's/max(self.acked.get(sender, 0), m."round".)/self.round/' ../tests/nodes/complete.py >eager.py
+  $ reads=$(for key in $(seq 22); do printf ', {"at": "505ms", "read": {"to": 1, "key": "k%s"}}' $key; done)
+  $ scenario '"network": {"delay": "10ms"}, "workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": 1},
+  >   {"at": "495ms", "propose": {"to": 1, "key": "a"}}'"$reads]" >s.json
+  $ raftsim explain s.json --rules --node 'python3 -S eager.py' | unwrap | pick -o 'answers a read that no majority confirmed|and 21 more'
+  answers a read that no majority confirmed
+  and 21 more
+  [1]
+  $ raftsim run s.json --rules --node 'python3 -S ../tests/nodes/complete.py' | unnamed | pick '^AS'
+  AS EXPECTED
+
+## Acknowledgements count although the leader has not yet shown the entry (all)
+
+This leader adds an entry to its log only when it commits it. That takes the acknowledgements of two of its four followers.
+
+  $ sed -e 's/^        self.shown = min(self.shown, index)/& if self.role != "leader" else self.shown/' \
+  >   -e 's/^                self.commit = index/                self.shown, self.commit = self.commit + 1, index/' \
+  >   ../tests/nodes/complete.py >shy.py
+  $ echo '{"nodes": 5, "duration": "200ms", "workload": {"clients": 0}, "expect": {"progress_within": "never"},
+  >   "faults": [{"at": "0s", "expire_timer": 1}]}' >s.json
+  $ verdict() {
+  >   raftsim explain s.json --rules --node "python3 -S shy.py immediate $1" | unwrap |
+  >     pick -o 'acknowledged by [^)]*\)|Nothing to explain' | sed 's/by .*(/by (/'
+  > }
+  $ verdict
+  Nothing to explain
+  [1]
+
+One acknowledgement is too few.
+
+  $ verdict 'commits_on_half under-half'
+  acknowledged by (2 of 5 voters)
+  [1]

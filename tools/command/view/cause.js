@@ -311,7 +311,8 @@ export function showCause(scene, found, choose) {
   const cards = get("cards");
   const width = cards.clientWidth - PADDING;
   const { cause } = evidence;
-  const source = cause === null ? statementOf(scene.diagnosis) : "";
+  const isUntraced = scene.diagnosis?.rule !== undefined && !scene.diagnosis.led_there;
+  const source = cause === null && !isUntraced ? statementOf(scene.diagnosis) : "";
   cards.replaceChildren(
     cause === null ? source && make("section.card.cause", source) : causeCard(scene, cause, width),
     failureCard(scene, evidence, failed, width), threadsOf(scene.diagnosis), printedOf(scene.diagnosis),

@@ -100,7 +100,8 @@ export function buildNarrative(scene, choose) {
   /** @param {string} title @param {string | null} [text] Without it, there is no section. */
   const add = (title, text) => text && parts.push(make("h2", title), make("p", text));
   const guilty = scene.evidence?.cause?.step;
-  add("The rule", rule);
+  const untraced = scene.evidence?.cause === null ? explanation.first_breach : null;
+  add("The rule", untraced ? null : rule);
   if (guilty) {
     add(`The guilty step, ${guilty.step}`, `Node ${guilty.node} ${guilty.text}.`);
   }
@@ -131,6 +132,10 @@ export function buildNarrative(scene, choose) {
       return make("li", button);
     });
     parts.push(make("h2", "How it came to that"), make("ol", ...items));
+  }
+  if (untraced) {
+    const { node, step, text } = untraced;
+    add("Another observation", `${rule} Node ${node} breaks it in step ${step}: it ${text}.`);
   }
   if (decided) {
     const always = decided.moments[0].failed === decided.tries;

@@ -142,6 +142,7 @@
  * @property {NarrativeLine[]} [steps] The explanation's lines in order of time: only those steps
  *   and events, such as faults, that led to the failure.
  * @property {string | null} [rule] The rule of Raft that a step broke.
+ * @property {NarrativeLine | null} [first_breach] That step.
  * @property {{always_us: number, tries: number,
  *   moments: {time_us: number, failed: number}[]}} [decided] When the failure became inevitable.
  *   For each item of `moments`, the run was repeated `tries` times, with the same faults but new

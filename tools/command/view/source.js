@@ -34,6 +34,8 @@ import { make } from "view/dom";
  *   apply, or the return before a response; `reply` is where a reply that it miscounted was made;
  *   `write` and `read` are where a change that a restart lost went to disk, and was read back.
  *   `harm` is where the node relied on its mistake. A `symptom` may only show the harm of one.
+ * @property {string} [rule] The name of the rule that the statement's step broke.
+ * @property {boolean} [led_there] Whether the failure was traced back to that step.
  * @property {string} [doubt] Why the adapter may be the cause.
  * @property {string} [hint] How to get a line that is missing.
  * @property {Thread[]} [threads] What the nodes' threads were doing at the end.

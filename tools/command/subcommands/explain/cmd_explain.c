@@ -198,6 +198,13 @@ static void print_no_rule_broken(const struct explanation *explanation,
     print_paragraph("The rule", message, out);
 }
 
+/* Returns whether a step breaks a rule, but the failure was not traced to it.
+ */
+static bool has_untraced_rule(const struct sim_why_story *narrative)
+{
+    return narrative->has_breach && !narrative->breach_on_path;
+}
+
 /* Returns the rule and which step breaks it, to be freed. It also says how,
  * unless `has_table` and the step's own line does. */
 static char *describe_rule(const struct sim_why_story *narrative,
@@ -248,8 +255,7 @@ static void print_violation(const struct explanation *explanation,
     print_heading("What was violated", out);
     report_print_violation(&report, out);
     wording_print_table(&explanation->tables.parts[SIM_TABLES_READ], out);
-    if (narrative->rule == NULL ||
-        (narrative->has_breach && !narrative->breach_on_path)) {
+    if (narrative->rule == NULL || has_untraced_rule(narrative)) {
         print_paragraph("The property says",
                         sim_property_text(violation->property), out);
     }
@@ -314,6 +320,9 @@ static void print_narrative(const struct explanation *explanation,
         const struct report report = report_of(explanation);
         report_print_expectations(&report, out);
     }
+    if (has_untraced_rule(narrative)) {
+        return;
+    }
     if (narrative->rule != NULL &&
         (narrative->has_breach || result->violated || !is_contract)) {
         char *rule =
@@ -344,6 +353,44 @@ static void print_code_diagnosis(const struct explanation *explanation,
     if (diagnosis->n_printed > 0 && notes_of_finding(explanation) == NULL) {
         print_heading("The last lines", out);
         diagnosis_print_printed(diagnosis, SIZE_MAX, out);
+    }
+}
+
+static bool has_events(const struct sim_tables *tables)
+{
+    return tables->parts[SIM_TABLES_EVENTS].n_columns > 0;
+}
+
+/* Takes out of the diagnosis the statement that only broke a rule. */
+static struct diagnosis take_untraced_statement(struct diagnosis *diagnosis)
+{
+    struct diagnosis untraced = {.rule = NULL};
+    if (diagnosis->rule != NULL && !diagnosis->led_there) {
+        untraced.statement = diagnosis->statement;
+        untraced.doubt = diagnosis->doubt;
+        untraced.hint = diagnosis->hint;
+        diagnosis->statement = (struct diagnosis_statement){0};
+        diagnosis->doubt = diagnosis->hint = NULL;
+    }
+    return untraced;
+}
+
+static void print_untraced_rule(const struct explanation *explanation,
+                                const struct sim_why_story *narrative,
+                                struct diagnosis *source, FILE *out)
+{
+    bool has_table = narrative->told && !has_events(&explanation->tables);
+    char *rule = describe_rule(narrative, explanation->outcome.result.violated,
+                               has_table);
+    print_heading("Another observation", out);
+    wording_print(rule, explanation->tables.decimals, 4, out);
+    free(rule);
+
+    if (!explanation->all) {
+        diagnosis_shorten_source(source);
+    }
+    if (explanation->all || !diagnosis_is_symptom(&source->statement)) {
+        diagnosis_print_statement(source, out);
     }
 }
 
@@ -462,17 +509,12 @@ static void print_ending(const struct explanation *explanation, FILE *out)
     free(repeat);
 }
 
-static bool has_events(const struct sim_tables *tables)
-{
-    return tables->parts[SIM_TABLES_EVENTS].n_columns > 0;
-}
-
 static void print_stall(struct explanation *explanation,
                         const struct sim_why_story *narrative, FILE *out)
 {
     const struct sim_result *result = &explanation->outcome.result;
     const struct report report = report_of(explanation);
-    char *rule = narrative->has_breach
+    char *rule = narrative->breach_on_path
                      ? describe_rule(narrative, result->violated, false)
                      : NULL;
     const struct explained_stall stall = {.rule = rule,
@@ -515,11 +557,16 @@ static void explain_as_text(struct explanation *explanation,
         return;
     }
 
+    struct diagnosis untraced =
+        take_untraced_statement(&explanation->diagnosis);
     if (is_stall) {
         print_stall(explanation, narrative, out);
     } else {
         print_narrative(explanation, narrative, out);
         print_code_diagnosis(explanation, out);
+    }
+    if (has_untraced_rule(narrative)) {
+        print_untraced_rule(explanation, narrative, &untraced, out);
     }
     if (explanation->when) {
         print_when_decided(&explanation->inevitability, out);

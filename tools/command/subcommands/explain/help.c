@@ -109,7 +109,9 @@ static const struct help_line json_output[] = {
      "the \"rule\" that it breaks. These names never change"},
     {"steps_left_out", "how many more --all would show"},
     {"rule", "the rule that was broken, or null"},
-    {"first_breach", "the guilty step, in the same form, or null"},
+    {"first_breach",
+     "the step that broke it, in the same form, or null. It is the guilty step "
+     "only if the diagnosis has \"led_there\""},
     {"diagnosis",
      "what 'raftsim test' and 'raftsim view' show too; any key may be missing. "
      "The \"step\" and \"node\" to blame, the \"rule\", a \"headline\", and "
