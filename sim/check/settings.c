@@ -97,8 +97,12 @@ bool settings__is_quorum(const struct sim_settings *settings,
     sim_tip change = sim_log_tree_configuration(checker->tree, node->tip);
     return checker->exempt.commits_on_half &&
            sim_is_half(&node->members, set) &&
-           sim_log_tree_position(checker->tree, change).index <=
-               checker->n_committed;
+           (change == SIM_ROOT ||
+            (checker->n_committed > 0 &&
+             sim_log_tree_contains(
+                 checker->tree,
+                 checker__committed(checker, checker->n_committed)->tip,
+                 change)));
 }
 
 static void check_limit(struct sim_settings *settings, enum sim_check check,

@@ -126,9 +126,7 @@ void settings__forget_candidates(struct sim_settings *settings, uint32_t id);
 void settings__check_response(struct sim_settings *settings, uint32_t id,
                               uint32_t to, const struct sim_message *response);
 
-/* Returns whether the answers of `set` are enough for the node to go on
- * leading.
- */
+/* Returns whether the answers of `set` let the node go on leading. */
 bool settings__is_quorum(const struct sim_settings *settings,
                          const struct settings_node *node,
                          const struct sim_set *set);

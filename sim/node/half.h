@@ -3,7 +3,10 @@
  * Half of an even number of voters share a node with each majority of the same
  * voters, so no leader is elected without what they have stored. That does not
  * hold across a change: nodes 1 and 2 of four miss nodes 3, 4 and 5 of five. So
- * a caller also has to know that the configuration is committed. */
+ * a caller also has to know that the configuration is committed.
+ *
+ * A change in the log of a former leader can still undo such a commit. That is
+ * left to Leader Completeness, because it is harmless with fixed members. */
 #ifndef SIM_NODE_HALF_H
 #define SIM_NODE_HALF_H
 

@@ -269,6 +269,11 @@ uint32_t sim_rec_find_old_acknowledgement(const struct sim_recorder *rec,
 uint64_t sim_rec_highest_commit(const struct sim_recorder *rec,
                                 uint32_t record);
 
+/* Returns whether any node has shown by `record` that the latest configuration
+ * in `log` is committed. */
+bool sim_rec_are_members_committed(const struct sim_recorder *rec,
+                                   uint32_t record, sim_tip log);
+
 /* Returns whether `set` is enough for the leader of `record` to confirm a read
  * or to go on leading: a majority of its members, or half of them if it
  * declares that and they are committed. It is true if they are unreadable. */
@@ -306,8 +311,8 @@ uint32_t sim_rec_find_read(const struct sim_recorder *rec, uint32_t record,
 
 /* Returns the node of record `to`, and the nodes whose responses it got after
  * record `from` to messages that it sent in `from` or later. `unmatched` gets
- * the other nodes that may have responded: they wrote to it in a later step, or
- * unreadably, when they had got such a message. */
+ * the other nodes that may have responded: they sent it any message after they
+ * had received one of those. */
 struct sim_set sim_rec_heard_from(const struct sim_recorder *rec, uint32_t from,
                                   uint32_t to, struct sim_set *unmatched);
 

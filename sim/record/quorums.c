@@ -290,16 +290,39 @@ uint32_t sim_rec_find_old_acknowledgement(const struct sim_recorder *rec,
     return REC_NONE;
 }
 
-static uint64_t highest_commit(const struct rec_visit *visit)
+/* A fold: the first step that has shown the highest commit index, or 0. */
+static uint64_t highest_committer(const struct rec_visit *visit)
 {
-    return visit->r->kind == REC_STEP
-               ? sim_max(visit->so_far, visit->r->view.commit_index)
-               : visit->so_far;
+    const struct rec_record *best =
+        sim_rec_get(visit->rec, (uint32_t)visit->so_far);
+    bool is_higher = visit->r->kind == REC_STEP &&
+                     (visit->so_far == 0 ||
+                      visit->r->view.commit_index > best->view.commit_index);
+    return is_higher ? visit->record : visit->so_far;
+}
+
+static uint32_t find_highest_commit(const struct sim_recorder *rec,
+                                    uint32_t record)
+{
+    return (uint32_t)sim_rec_fold(rec, SIM_NONE, record, highest_committer, 0);
 }
 
 uint64_t sim_rec_highest_commit(const struct sim_recorder *rec, uint32_t record)
 {
-    return sim_rec_fold(rec, SIM_NONE, record, highest_commit, 0);
+    uint32_t at = find_highest_commit(rec, record);
+    return at > 0 ? sim_rec_get(rec, at)->view.commit_index : 0;
+}
+
+bool sim_rec_are_members_committed(const struct sim_recorder *rec,
+                                   uint32_t record, sim_tip log)
+{
+    sim_tip change = sim_log_tree_configuration(rec->tree, log);
+    uint32_t at = find_highest_commit(rec, record);
+    return change == SIM_ROOT ||
+           (sim_rec_change_in(rec, log).index <=
+                sim_rec_highest_commit(rec, record) &&
+            sim_log_tree_contains(rec->tree, sim_rec_get(rec, at)->tip,
+                                  change));
 }
 
 bool sim_rec_is_quorum(const struct sim_recorder *rec, uint32_t record,
@@ -310,8 +333,7 @@ bool sim_rec_is_quorum(const struct sim_recorder *rec, uint32_t record,
     return members == NULL || sim_configuration_is_quorum(members, set) ||
            (rec->machines[r->node].traits.exempt.commits_on_half &&
             sim_is_half(members, set) &&
-            sim_rec_change_in(rec, r->tip).index <=
-                sim_rec_highest_commit(rec, record));
+            sim_rec_are_members_committed(rec, record, r->tip));
 }
 
 uint32_t sim_rec_last_majority(const struct sim_recorder *rec, uint32_t record,

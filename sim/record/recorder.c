@@ -245,13 +245,9 @@ void sim_recorder_durable(struct sim_recorder *rec, uint32_t node,
     record->tip = durable;
 }
 
-void sim_recorder_disk_errors(struct sim_recorder *rec, uint32_t node,
-                              uint64_t count)
+void sim_recorder_note_disk_error(struct sim_recorder *rec, uint32_t node)
 {
-    struct rec_machine *machine = &rec->machines[node];
-    rec->records[rec->latest[node]].has_disk_error |=
-        count > machine->n_disk_errors;
-    machine->n_disk_errors = count;
+    rec->records[rec->latest[node]].has_disk_error = true;
 }
 
 void sim_recorder_exempt(struct sim_recorder *rec, uint32_t node,

@@ -118,8 +118,7 @@ struct rec_machine {
     const struct sim_node_options *options; /* NULL if unknown. */
     /* Id of the latest write of term and vote; 0 once reported as durable. */
     uint64_t hard_state_write;
-    uint64_t n_disk_errors; /* Of its files, up to its latest step. */
-    bool has_unshown_log;   /* For the record of the step that is under way. */
+    bool has_unshown_log; /* For the record of the step that is under way. */
     struct sim_node_exemptions exempt;
 };
 
@@ -241,10 +240,8 @@ void sim_recorder_boot(struct sim_recorder *rec, uint32_t node, sim_tip durable,
 void sim_recorder_step(struct sim_recorder *rec,
                        const struct sim_observation *seen, uint32_t received);
 
-/* Says after a step how many calls on its files the node's disk has failed
- * since its start. */
-void sim_recorder_disk_errors(struct sim_recorder *rec, uint32_t node,
-                              uint64_t count);
+/* Says that the disk has failed a call of the node's latest step. */
+void sim_recorder_note_disk_error(struct sim_recorder *rec, uint32_t node);
 
 /* Records the log, term and vote on the disk after a write or a crash. */
 void sim_recorder_durable(struct sim_recorder *rec, uint32_t node,

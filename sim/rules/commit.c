@@ -59,9 +59,8 @@ static bool applies_late(const struct rule_step *s)
                                 s->machine->traits.exempt.late_outputs);
 }
 
-/* Returns the most that the unreadable message of the step can say is
- * committed. Its sender may have shown that only while the message was on its
- * way. */
+/* Returns the most that the sender of the step's message can have said is
+ * committed. It may have shown that only while the message was on its way. */
 static uint64_t commit_of_sender(const struct sim_recorder *rec,
                                  uint32_t record)
 {
@@ -74,7 +73,20 @@ static uint64_t commit_of_sender(const struct sim_recorder *rec,
         !rec->machines[sent->from].traits.exempt.hidden_commit_index &&
         sim_rec_has_role(&now->view, made->view.role,
                          made->view.hard_state.term);
-    return is_known ? now->view.commit_index : UINT64_MAX;
+    return is_known ? sim_max(made->view.commit_index, now->view.commit_index)
+                    : UINT64_MAX;
+}
+
+/* Any message may name its sender's last committed entry, as a request for a
+ * vote does in some Rafts. A node that has that entry may then commit it. */
+static uint64_t commit_shared_with_sender(const struct sim_recorder *rec,
+                                          uint32_t record)
+{
+    sim_tip own = sim_rec_get(rec, record)->tip;
+    const struct rec_record *made =
+        sim_rec_get(rec, sim_rec_input(rec, record)->made);
+    return sim_min(made->view.commit_index,
+                   sim_log_tree_common(rec->tree, made->tip, own));
 }
 
 /* Returns the commit index that the message of the step allows a follower. A
@@ -85,23 +97,27 @@ static uint64_t allowed_commit(const struct sim_recorder *rec, uint32_t record)
     const struct rec_record *r = sim_rec_get(rec, record);
     const struct rec_message *sent = sim_rec_input(rec, record);
     bool may_lag = rules__step_may_lag(rec, r);
-    if (sent != NULL && sent->message.kind == SIM_MESSAGE_OTHER) {
-        return commit_of_sender(rec, record);
-    }
-    if (sent == NULL ||
-        (sent->message.term != r->view.hard_state.term && !may_lag)) {
+    if (sent == NULL) {
         return 0;
     }
     const struct sim_message *message = &sent->message;
+    if (message->kind == SIM_MESSAGE_OTHER) {
+        return commit_of_sender(rec, record);
+    }
+    if (!sim_rec_is_replication(message)) {
+        return commit_shared_with_sender(rec, record);
+    }
+    if (message->term != r->view.hard_state.term && !may_lag) {
+        return 0;
+    }
     if (message->kind == SIM_MESSAGE_INSTALL_REQUEST) {
         return message->place.index;
     }
     if (sim_rec_is_bare_heartbeat(rec, sent)) {
         return message->commit_index;
     }
-    if (message->kind != SIM_MESSAGE_APPEND_REQUEST ||
-        !(may_lag || sim_rec_has_entry(rec, sim_rec_tip_before(rec, record),
-                                       message->place))) {
+    if (!may_lag && !sim_rec_has_entry(rec, sim_rec_tip_before(rec, record),
+                                       message->place)) {
         return 0;
     }
     uint64_t end = message->place.index + message->n_entries;
@@ -178,7 +194,7 @@ static bool is_declared_half(const struct rule_step *s,
     }
     uint64_t index = sim_rec_change_in(rec, log).index;
     struct sim_set have_members = sim_rec_acknowledged(rec, s->record, index);
-    return index <= sim_rec_highest_commit(rec, s->record - 1) ||
+    return sim_rec_are_members_committed(rec, s->record - 1, log) ||
            sim_configuration_is_quorum(members, &have_members);
 }
 

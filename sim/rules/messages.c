@@ -90,9 +90,9 @@ static bool has_match(const struct rule_message *m, sim_tip tip)
            sim_log_tree_contains(m->rec->tree, tip, entry);
 }
 
-/* Returns whether the disk lacks the entries that the message acknowledges. Of
- * a late one, only the index is known, and only while the disk is in its term.
- */
+/* Returns whether the disk lacks the entries that the message acknowledges. If
+ * the message was held back, only its index can be compared, and only while the
+ * disk is still in its term. */
 static bool lacks_entries(const struct rule_message *m)
 {
     const struct sim_message *message = &m->sent->message;

@@ -415,6 +415,15 @@ static bool reads_locally(const struct rule_step *s, uint32_t asked)
            show_lag(s);
 }
 
+/* Returns whether the node has committed an entry that was made after the read
+ * arrived. It may then have read through the log, under any leader. */
+static bool has_committed_since(const struct rule_step *s, uint32_t asked)
+{
+    sim_tip entry = sim_rec_commit_tip(s->rec, s->record);
+    return entry != SIM_NO_TIP && entry != SIM_ROOT &&
+           sim_rec_first_with(s->rec, entry) >= asked;
+}
+
 /* Returns whether no majority had answered at any moment since the read, by the
  * members at that moment. They may have changed before the answer. A leader
  * that has stepped down may pass the read on, and then needs only one reply. */
@@ -433,6 +442,9 @@ static bool reads_unconfirmed(const struct rule_step *s, uint32_t asked)
             (has_stepped_down && sim_set_count(&heard) > 1)) {
             return false;
         }
+    }
+    if (has_committed_since(s, asked)) {
+        return false;
     }
     struct sim_set heard = all_responders(rec, asked, s->record);
     sim_show_tally(s->evidence, "answered a message sent after the read",

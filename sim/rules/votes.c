@@ -122,8 +122,8 @@ static uint64_t oldest_request(const struct rec_visit *visit)
 }
 
 /* Returns whether the node answers the leader of the step's request, although
- * that has never sent it a request of a term that it has reached. The node has
- * then seen a newer term, whenever its threads ran. */
+ * all requests from that leader were of higher terms than the node shows. It
+ * has then seen a newer term, whenever its threads ran. */
 static bool answers_newer_leader(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;

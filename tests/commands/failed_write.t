@@ -55,3 +55,6 @@ This Raft ignores a failed write. Node 2 is the last to lose the entry, but it h
   acknowledged by 3 (1 of 3 voters)
   Node 1 restarted without
   node 1 appends to its log
+  $ raftsim run counts.json --node threaded.py --trace - | grep -A1 ENOSPC | pick -o 'write . .*'
+  write 2 failed
+  [1]

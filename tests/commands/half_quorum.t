@@ -5,7 +5,7 @@ A Raft may declare that half of an even number of voters commit. The test of hab
   $ echo '{"nodes": 4, "duration": "1s", "faults": [{"at": "0s", "expire_timer": 1},
   >   {"at": "300ms", "crash": [3, 4]}, {"at": "500ms", "read": {"to": 1, "key": "a"}}]}' >four.json
 
-## Without the declaration it fails, and is told of it (all)
+## Without the declaration it fails, and the message names that (all)
 
   $ sed 's/"members_at_commit", "commits_on_half"})/"members_at_commit"})/' ../tests/nodes/complete.py >silent.py
   $ raftsim run four.json --node 'python3 -S silent.py commits_on_half' | unwrap | pick -o 'only 2 of 4 voters|That is exactly half[^.]*'
@@ -52,6 +52,31 @@ Nodes 1 and 2 do not meet the majority of the five voters before the change.
   $ verdict raftsim run crash.json --node 'python3 -S loses.py commits_on_half'
   "verdict":"unexpected"
   "check":"durable_before_acknowledged.entries_forgotten"
+
+## So does one that the change of a former leader undoes (all)
+
+Node 4 is cut off as it removes node 1. It is later elected by node 3, which has missed the commit on nodes 1 and 2.
+
+  $ echo '{"nodes": 4, "duration": "6s", "network": {"delay": "10ms"}, "workload": {"clients": 0}, "faults": [
+  >   {"at": "0s", "expire_timer": 4}, {"at": "500ms", "isolate": 4, "for": "1s"}, {"at": "510ms", "remove": 1},
+  >   {"at": "600ms", "expire_timer": 1}, {"at": "615ms", "cut": {"from": [1, 2], "to": [3, 4]}, "for": "4s"},
+  >   {"at": "630ms", "cut": {"from": [3, 4], "to": [1, 2]}, "for": "4s"}]}' >former.json
+  $ verdict complete 'commits_on_half half-first' run former.json
+  "verdict":"unexpected"
+  "check":"leader_completeness.new_leader_lacks_entry"
+  $ verdict complete commits_on_half run former.json
+  "verdict":"as_expected"
+
+## Half do not confirm a read during a change, whatever another leader has committed at its index (all)
+
+  $ sed 's/sure = self.majority(self.acked, self.round)/ARGS.add("half-in-change"); &; ARGS.remove("half-in-change")/' \
+  >   ../tests/nodes/complete.py >reads.py
+  $ echo '{"nodes": 5, "duration": "1s", "network": {"delay": "10ms"}, "workload": {"clients": 0}, "faults": [
+  >   {"at": "0s", "expire_timer": 1}, {"at": "400ms", "partition": [[1, 2], [3, 4, 5]], "for": "550ms"},
+  >   {"at": "410ms", "remove": 5, "ask": 1}, {"at": "500ms", "expire_timer": 3}, {"at": "800ms", "read": {"to": 1, "key": "a"}}]}' >stale.json
+  $ verdict raftsim run stale.json --node 'python3 -S reads.py commits_on_half'
+  "verdict":"unexpected"
+  "rule":"read_confirmed"
 
 ## A Raft in the Python kit declares it in its class (all)
 

@@ -195,6 +195,37 @@ This leader adds an entry to its log only when it commits it. That takes the ack
 
 One acknowledgement is too few.
 
-  $ verdict 'commits_on_half under-half'
+  $ verdict 'commits_on_half under-half half-first'
   acknowledged by (2 of 5 voters)
   [1]
+
+## A read may go through the log, also if the next leader commits it (all)
+
+  $ sed -e 's/^        self.round, self.heir = 0, None/&; self.barriers = []/' \
+  >   -e 's/^            self.reads.append((event."id"., self.round))/            self.lead_with([], {}); self.barriers.append((event["id"], self.last))/' \
+  >   -e 's/^            self.applied = index/&; self.answer.setdefault("ready", []).extend(r for r, at in self.barriers if at == index)/' \
+  >   ../tests/nodes/complete.py >logs.py
+  $ echo '{"nodes": 5, "duration": "3s", "network": {"delay": "10ms"}, "workload": {"clients": 0}, "faults": [
+  >   {"at": "0s", "expire_timer": 1}, {"at": "500ms", "read": {"to": 1, "key": "a"}},
+  >   {"at": "515ms", "isolate": 1, "for": "420ms"}, {"at": "600ms", "expire_timer": 2}]}' >s.json
+  $ verdict() { raftsim run s.json --rules --node "python3 -S $1" --json | members verdict rule | uniq; true; }
+  $ verdict logs.py
+  "verdict":"as_expected"
+  $ sed 's/(event."id"., self.last))$/(event["id"], 0)); self.answer["ready"] = [event["id"]]/' logs.py >early.py; verdict early.py
+  "verdict":"unexpected"
+  "rule":"read_confirmed"
+
+## A request for a vote may say what is committed (all)
+
+  $ sed -e 's/last_index=self.last, transfer=transfer/&, known=self.commit/' \
+  >   -e 's/^    def on_vote_request(self, sender, m):/&\n        self.commit = max(self.commit, min(m["known"], self.last))/' \
+  >   ../tests/nodes/complete.py >tells.py
+  $ echo '{"nodes": 3, "duration": "2s", "network": {"delay": "10ms"}, "workload": {"clients": 0}, "faults": [
+  >   {"at": "0s", "expire_timer": 1}, {"at": "500ms", "propose": {"to": 1, "key": "a"}},
+  >   {"at": "515ms", "cut": {"from": 1, "to": 3}, "for": "1s"}, {"at": "600ms", "expire_timer": 2}]}' >s.json
+  $ verdict() { raftsim run s.json --rules --node "python3 -S $1" --json | members verdict rule | uniq; true; }
+  $ verdict tells.py
+  "verdict":"as_expected"
+  $ sed 's/known=self.commit/known=self.last/' tells.py >boasts.py; sed -i 's/"from": 1, "to": 3/"from": 1, "to": [2, 3]/' s.json; verdict boasts.py
+  "verdict":"unexpected"
+  "rule":"commit_within_request"

@@ -24,6 +24,7 @@ CORRECT = {
     "builtin": "churn churn-reads churn-members transfers busy-snapshots failed-saves "
     "pre-vote witnesses check-quorum",
     "complete": "churn churn-reads churn-members transfers busy-snapshots",
+    "complete commits_on_half": "churn-members",
     "complete commits_on_half joint": "churn-reads churn-members",
     "template": "churn elections",
 }
