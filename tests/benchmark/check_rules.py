@@ -157,6 +157,8 @@ def check(program: str, name: str) -> list[str]:
         f"{name}: {function} takes {short.get(function, 0):.0f}, then {cost:.0f}"
         for function, cost in sorted(long.items())
         if cost > MAX_GROWTH * short.get(function, 0) + SLACK_INSTRUCTIONS
+        # Callgrind charges all that follows a jump to a function's cold part to that.
+        and ".cold" not in function
     ]
     if told["steps"] < 5 * told_short["steps"]:
         problems.append(f"{name}: the long run ended early: {told}")
