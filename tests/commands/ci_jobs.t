@@ -50,9 +50,8 @@ The jobs of tools/ci, on small repositories. tests/machine/bare.sh also runs the
   $ chosen() { "$top/tools/ci/build-base" "$1" 'git describe --tags; false' my_node.py 2>&1 | grep -x '[a-z0-9]*'; }
   $ zeros=0000000000000000000000000000000000000000
   $ commit m1; commit m2; git checkout -qb topic; commit t1; commit t2; git checkout -q main; commit m3
-  $ chosen m1; chosen $zeros; chosen ''; chosen 1234567
+  $ chosen m1; chosen $zeros; chosen ''
   m1
-  m2
   m2
   m2
   $ git checkout -q topic; chosen t1; chosen $zeros
@@ -65,6 +64,18 @@ A forced push after a rebase, with and without the old commit in the clone, and 
   m3
   m3
   $ git checkout -qB main m1; commit f1; commit f2; chosen m3; git reset -q --hard m3
+  m1
+
+The parent does not serve if it may be a part of the push. It does after a rollback, and for a schedule.
+
+  $ why() { "$top/tools/ci/build-base" "$1" false my_node.py; }
+  $ why 1234567
+  Testing without --against, so old failures count too: this clone has no commit from before the change
+  $ CI_PIPELINE_SOURCE=push CI_COMMIT_BRANCH=main CI_DEFAULT_BRANCH=main why $zeros
+  Testing without --against, so old failures count too: this clone has no commit from before the change
+  $ CI_PIPELINE_SOURCE=schedule CI_COMMIT_BRANCH=main CI_DEFAULT_BRANCH=main chosen $zeros
+  m2
+  $ git reset -q --hard m2; chosen m3; git reset -q --hard m3
   m1
 
 The target of a pull request has moved since the event. A push of the same merge counts all that it adds.
@@ -88,7 +99,7 @@ Each service names the default branch in its own way.
   $ add_raft && add_defect && commit first
   $ job github
   exit code 1
-  ::warning::Testing without --against, so old failures count too: there is no earlier commit to compare with
+  ::warning::Testing without --against, so old failures count too: this clone has no commit from before the change
   $ git rm -q raft.c && commit empty
   $ add_raft && commit correct
   $ JOB_BEFORE=empty job gitlab
