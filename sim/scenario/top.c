@@ -345,7 +345,7 @@ static const struct sim_key top_keys[] = {
          "Limits `expect.keeps_rules` to the [rule](checks.md#rules) of this "
          "name, and ends the run at its first breach, without checking other "
          "expectations. raftsim writes it to "
-         "show a newly broken rule apart from an old defect."},
+         "show one broken rule apart from the run's other failures."},
     {"machine_version", &scenario__count, AT(machine_version), .min = 1,
      .max = UINT32_MAX, .default_text = "",
      .text =

@@ -36,7 +36,7 @@ Only a test with several causes is told of --against.
   FAILED: 2 causes
   [1]
 
-## An identical run is old and a changed step is new, also without debug information (all)
+## An identical run is old and a new defect is not, also without debug information (all)
 
   $ build old "$old_votes" -s; build new "$old_votes; /voted_for == 0/d" -s
   $ sweep old/my.so --against old/my.so --json r.json | pick '^old|^PASSED'; test ! -e raftsim-failures
@@ -46,7 +46,7 @@ Only a test with several causes is told of --against.
   $ show r.json "r['verdict'], r['against']['runs'], {f['against']['runs'] for f in r['findings']}"
   passed 8 {'identical'}
   $ check new/my.so --against old/my.so --runs 3000 --stop-after 1 | brief
-  It counts as new: both builds take the same steps until the guilty one, and the other build gets that right
+  It counts as new: 18 of 20 seeds fail in this way here, and none on the other build
   FAILED: 1 new cause in 1 run; * topics not reached (glob)
   [1]
 
@@ -72,20 +72,20 @@ Only a test with several causes is told of --against.
   $ sweep same/my.so --against old/my.so | brief
   PASSED: 50 runs; 1 old cause ended 26% of the runs
   $ sweep same/my.so --against good/my.so --json r.json | brief
-  It counts as new: the other build has not failed in this way in 50 runs
+  It counts as new: 20 of 20 seeds fail in this way here, and none on the other build
   FAILED: 13 of 50 runs
   [3]
   $ show r.json "r['verdict'], r['exit_code'], r['failed'] > 0"
   failed 3 True
   $ sweep same/my.so --against good/my.so --seeds 1..100000 --stop-after 1 | brief
-  It counts as new: the other build has not failed in this way in * runs (glob)
+  It counts as new: 20 of 20 seeds fail in this way here, and none on the other build
   FAILED: 8 of 25 runs
   [3]
   $ sweep same/my.so --against old/my.so --seeds 1..120 --stop-after 1 | brief
   PASSED: 120 runs; 1 old cause ended 35% of the runs
   $ build rare "$(asserts 'message->term < 3 || SAFE')" '-DSAFE=from!=5'; build often "$jitter; $(asserts 'message->term < 3 || SAFE')" -DSAFE=0
   $ sweep often/my.so --against rare/my.so | brief
-  It counts as new: only this build fails so in 37 runs, and only the other in 0
+  It counts as new: 20 of 20 seeds fail in this way here, and none on the other build
   FAILED: 46 of 50 runs; 1 old cause ended 8% of the runs
   [3]
 
@@ -103,17 +103,17 @@ Only a test with several causes is told of --against.
   $ echo '{"nodes": 2, "duration": "500ms", "clients": 1, "expect": {"progress_within": "3s"}}' >s.json
   $ pair() {
   >   raftsim sweep s.json --seeds 1..$3 -j1 --node $1/my.so --against $2/my.so 2>&1 | unwrap |
-  >     pick -o 'It counts as new: (the other|with)|An old stall can hide|PASSED|FAILED'
+  >     pick -o 'It counts as new: (the other|[0-9]+ of)|An old stall can hide|PASSED|FAILED'
   > }
   $ pair silent rejects 300
   An old stall can hide
   PASSED
   $ pair often rejects 20
-  It counts as new: with
+  It counts as new: 12 of
   FAILED
   [1]
   $ build seldom "$(sulks 30 '')"; pair seldom rejects 100
-  It counts as new: the other
+  It counts as new: 10 of
   FAILED
   [1]
   $ pair silent good 300
@@ -125,11 +125,11 @@ The other build's rare stall has the same identity here, and the sweep is too sh
 
   $ build jitters "$jitter; $(sulks 5 '')"
   $ raftsim sweep s.json --seeds 1..20 -j1 --node often/my.so --against silent/my.so --json r.json 2>&1 | brief
-  It counts as new: with 60 seeds of this scenario, only this build fails so in 11 runs, and only the other in 0
+  It counts as new: 12 of 60 seeds fail in this way here, and 2 on the other build
   FAILED: 3 of 20 runs
   [1]
   $ raftsim merge r.json | brief
-  It counts as new: with 60 seeds of this scenario, only this build fails so in 11 runs, and only the other in 0
+  It counts as new: 12 of 60 seeds fail in this way here, and 2 on the other build
   FAILED: 3 of 20 runs
   [1]
   $ pair jitters often 10
@@ -192,9 +192,9 @@ This library waits for ever in a worker that looks for the guilty line.
   PASSED: 45 runs; 1 old cause ended 6% of the runs
   PASSED: 45 runs; 1 old cause ended 6% of the runs
   $ both sweep new
-  It counts as new: the other build has not failed in this way in * runs (glob)
+  It counts as new: 20 of 20 seeds fail in this way here, and none on the other build
   FAILED: 24 of 50 runs; 1 old cause ended 6% of the runs
-  It counts as new: the other build has not failed in this way in * runs (glob)
+  It counts as new: 20 of 20 seeds fail in this way here, and none on the other build
   FAILED: 24 of 50 runs; 1 old cause ended 6% of the runs
   [1]
   $ sweep old/my.so --shard 1/2 --json 1.json >out; sweep old/my.so --against old/my.so --shard 2/2 --json 2.json >out
@@ -204,37 +204,28 @@ This library waits for ever in a worker that looks for the guilty line.
 
 ## A shard does not stop at a failure that another shard could show to be old (long)
 
-It does stop if both builds take the same steps up to the guilty one.
-
-  $ build old ''; build differs "$jitter; /voted_for == 0/d"; build same_steps '/voted_for == 0/d'
+  $ build old ''; build differs "$jitter; /voted_for == 0/d"
   $ shard() { "$@" --against old/my.so --shard 1/2 --stop-after 1 2>err | pick -o '^FAILED: .* runs?\b' | sed 's/.* \(in\|of\) //'; }
   $ shard check differs/my.so; shard sweep differs/my.so --seeds 1..100
   23 runs
   50 runs
   [1]
-  $ shard check same_steps/my.so
-  1 run
-  [1]
 
-## A cause that the other build has only in other scenarios is old, and a new one is decided at once (long)
+## A cause that the other build has only in other scenarios is old, unless it is frequent here (long)
 
-The old build fails only with one node, and the new one also with more. A second assertion is new.
+The old build fails only with one node, and the new one also with more.
 
   $ in_campaign() { echo "s/^    raft->role = CANDIDATE;/&\n    bool is_fine = $1;\n    assert(is_fine);/"; }
   $ build old "$(in_campaign 'raft->config.n_servers > 1')"
-  $ build same "$(in_campaign 'raft->config.n_servers > 1 \&\& rand() % 90 > 0')"
+  $ build seldom "$(in_campaign 'raft->config.n_servers > 1 \&\& (raft->config.n_servers != 3 || rand() % 100 > 0)')"
   $ build often "$(in_campaign 'raft->config.n_servers > 1 \&\& rand() % 9 > 0')"
-  $ check often/my.so --against old/my.so --runs 2 --json r.json | brief | sed 's/;.*//'
-  UNDECIDED: 2 runs
-  [1]
-  $ show r.json "{f['standing'] for f in r['findings']}, r['against']['further_runs'] > 500"
-  {'old'} True
-  $ for i in 1 2; do check same/my.so --against old/my.so --shard $i/2 --json $i.json >out; done
-  $ raftsim merge 1.json 2.json | brief | sed 's/;.*//'
-  PASSED: 45 runs
-  $ build new "$jitter; $(asserts 'message->term < 2')"
-  $ check new/my.so --against old/my.so --runs 3000 --stop-after 1 | brief | sed 's/;.*//'
-  It counts as new: the other build has not failed in this way in 1001 runs
+  $ scenario '"duration": "400ms"' | sed 's/"duration": "1s", //' >three.json; sed 's/{/{"nodes": 1, /' three.json >one.json
+  $ pair() { raftsim sweep three.json one.json --seeds 1..$2 -q --portable --node $1/my.so --against old/my.so "${@:3}" | brief | sed 's/;.*//'; }
+  $ pair seldom 400 --json r.json; show r.json "sorted((f['against']['runs'], f['standing']) for f in r['findings'])"
+  PASSED: 800 runs
+  [('different', 'old'), ('different', 'old'), ('identical', 'old')]
+  $ check often/my.so --against old/my.so --runs 3000 --stop-after 1 | brief | sed 's/;.*//'
+  It counts as new: 20 of 20 seeds fail in this way here, and none on the other build
   FAILED: 1 new cause in 1 run
   [3]
 
@@ -267,7 +258,7 @@ The old build fails only with one node, and the new one also with more. A second
   Guilty step: Node N ignores a higher term
   [1]
 
-If no run has only that breach, a run is cut at it.
+If no run has only that breach, the saved run ends at it.
 
   $ sweep new/my.so --against old/my.so --seeds 2..2 --rules --json r.json | tee out | titles; raftsim merge r.json | titles
   deviates: Node N ignores a higher term
@@ -275,9 +266,9 @@ If no run has only that breach, a run is cut at it.
   deviates: Node N ignores a higher term
   FAILED
   [1]
-  $ show r.json "[(f['check'], f.get('witness'), f.get('standing')) for f in r['findings']]"
-  [('higher_term_wins', True, None), ('one_vote_per_term.second_vote_in_term', None, 'new_rule')]
-  $ raftsim explain $(sed -n 's/^ *Saved in //p' out | head -n 1) --node new/my.so | pick -o 'ignores a higher term|votes a second time' | sort -u
+  $ show r.json "[(f['check'], f['standing']) for f in r['findings']]"
+  [('higher_term_wins', 'new'), ('one_vote_per_term.second_vote_in_term', 'old')]
+  $ raftsim explain $(show r.json "r['findings'][0]['saved']") --node new/my.so | pick -o 'ignores a higher term|votes a second time' | sort -u
   ignores a higher term
   [1]
 
@@ -299,19 +290,65 @@ A pass says that the key has left the other rules out. A test would take the end
   a test does not take it
   [2]
 
-## A pass says that an old defect is gone (all)
+## A failure that differs by one tick is old (all)
 
-  $ build old "$old_votes; $(asserts 'message->term < 4 || from != 3')"; build new "$jitter; $old_votes"
-  $ sweep new/my.so --against old/my.so | unwrap | pick -o 'Fixed, as far as was seen: Node . fails an assertion|PASSED' | sed 's/Node ./Node N/'
-  Fixed, as far as was seen: Node N fails an assertion
+Both builds tick, and do not save a candidate's second campaign. They take the same steps until one of them campaigns sooner.
+
+  $ ticks='s/^    raft->config.set_timer(raft->config.user, timeout_us + jitter_us);/jitter_us = (jitter_us + (raft->role == CANDIDATE) * SHIFT) % timeout_us;\
+  > raft->log[0].size = (timeout_us + jitter_us) \/ 10000; raft->config.set_timer(raft->config.user, 10000);/
+  > s/^        campaign(raft);/if (--raft->log[0].size > 0) raft->config.set_timer(raft->config.user, 10000); else &/
+  > /^static void campaign/,/^}/{s/raft->role = CANDIDATE;/bool again = raft->role == CANDIDATE; &/; s/save_vote/if (!again) &/}'
+  $ build old "$ticks" -DSHIFT=0; build new "$ticks" -DSHIFT=70000
+  $ check new/my.so --against old/my.so --stop-after 1 | brief | sed 's/;.*//'
+  PASSED: 45 runs
+
+## A safety rule that only this build breaks fails, unless the other could not be checked for it (all)
+
+  $ deaf='s/^    if (message->term > raft->term) {/    if (message->term > raft->term \&\& message->type != APPENDED) {/'
+  $ build good ''; build old "$deaf"; build new "$deaf; $jitter"
+  $ rule() { check new/my.so --against "$@" | unwrap | pick -o 'seeds break this rule here, and none|could not be checked for [a-z_]*|PASSED|FAILED'; }
+  $ rule good/my.so
+  seeds break this rule here, and none
+  FAILED
+  [1]
+  $ rule old/my.so
+  PASSED
+  $ rule good/my.so --allow higher_term_wins
+  PASSED
+  $ (cd good; sed -i 's/sim_adapter_send(node, to, &summary)/sim_adapter_send(node, to, \&(struct sim_message){.kind = SIM_MESSAGE_OTHER})/' my_node.c
+  > cc -g -shared -fPIC -I"$(raftsim --includedir)" my_raft.c my_node.c -o my.so)
+  $ rule good/my.so
+  could not be checked for higher_term_wins
   PASSED
 
-What --allow waives is not counted in this build, and so is never called fixed.
+## A new rule is not hidden by an old crash in the same runs (all)
 
-  $ both="$old_votes; $(asserts 'message->term != 3 || from != 3 || message->type != REQUEST_VOTE')"
-  $ build before "$both"; build after "$both; $jitter"
-  $ raftsim test --runs 120 --no-shrink --allow died --node after/my.so --against before/my.so 2>/dev/null | pick -o 'Fixed|PASSED'
-  PASSED
+  $ deaf='s/^    if (message->term > raft->term) {/    if (message->term > raft->term \&\& message->type != APPENDED) {/'
+  $ crashes='s/^    raft->term++;/&\n    assert(raft->term < 12);/'
+  $ build old "$crashes"; build new "$crashes; $deaf"
+  $ check new/my.so --against old/my.so | unwrap | pick -o 'seeds break this rule here, and none|PASSED|FAILED'
+  seeds break this rule here, and none
+  FAILED
+  [1]
+
+## A rare failure that the other build has never shown fails, and may be old (all)
+
+  $ build good ''; build rare "s/^    raft->role = CANDIDATE;/&\n    assert(rand() % 300 > 0);/"
+  $ scenario '"duration": "400ms"' | sed 's/"duration": "1s", //' >s.json
+  $ raftsim sweep s.json --seeds 1..900 --stop-after 1 -q --portable --node rare/my.so --against good/my.so | unwrap | pick -o 'so rare that it may be old|FAILED'
+  so rare that it may be old
+  FAILED
+  [3]
+
+## A violation is not hidden by an old run that does not repeat (all)
+
+  $ counts='s/^    message.size = sizeof message;/    &\n    static uint64_t n; message.log_term += message.type == VOTE ? ++n : 0;/'
+  $ build old "$counts"; build new "$counts; $half_wins"
+  $ check new/my.so --against old/my.so | pick -o '^(new|old) +[A-Z]+|^FAILED' | squeeze | sort -u
+  FAILED
+  new UNSAFE
+  old BROKEN
+  [1]
 
 ## Only the other build has a sanitizer (all)
 
@@ -382,7 +419,7 @@ Here, the attack that does the harm continues a run, and so is not a shipped sce
   UNDECIDED: 2 runs; 1 old cause ended 100% of the runs
   [1]
   $ sed -i 's/term < 3/term < 2/' new/my_raft.py; sweep new/my_node.py --seeds 1..2 --against old/my_node.py | brief
-  It counts as new: both builds take the same steps until the guilty one, and the other build gets that right
+  It counts as new: the other build has not failed in this way in 104 runs
   FAILED: 2 of 2 runs
   [3]
 
@@ -392,15 +429,16 @@ Here, the attack that does the harm continues a run, and so is not a shipped sce
   $ build old "$any_log"; build new "$any_log; s|rand() % timeout_us|(raft->term == 0 ? 500000 : 0) + &|"
   $ scenario '"duration": "6s", "nemeses": [{"every": "300ms", "isolate": "leader", "for": "400ms", "from": "1s"}],
   >   "expect": {"during": [{"until": "1s", "leader_within": "400ms"}]}' | sed 's/"duration": "1s", //' >s.json
-  $ mixed() { raftsim sweep s.json first-election --seeds 1..2 -q --set other_rafts=null --set expect.commits_at_least=0 --set expect.elections_at_least=0 --node "$@" 2>&1; }
+  $ scenario >calm.json
+  $ mixed() { raftsim sweep s.json calm.json --seeds 1..2 -q --node "$@" 2>&1; }
   $ mixed old/my.so --allow leader_completeness | pick -o 'waived by --allow: [a-z_]*|^(PASSED|FAILED)'
   waived by --allow: leader_completeness
   PASSED
   $ mixed new/my.so --allow leader_completeness | pick -o '^(PASSED|FAILED)'
   FAILED
   [1]
-  $ mixed new/my.so --against old/my.so | unwrap | pick -o 'also miss what was met before, [a-z0-9/_]*|FAILED'
-  also miss what was met before, /expect/during/0/leader_within
+  $ mixed new/my.so --against old/my.so | unwrap | pick -o 'Cause: check [a-z0-9/_]*|FAILED'
+  Cause: check /expect/during/0/leader_within
   FAILED
   [1]
 

@@ -245,12 +245,21 @@ A breach without harm has ended no run. A cause that ends every run may be the r
   It counts as new: the baseline has its cause, but that did not fail leader_append_only.log_overwritten before
   FAILED: 1 new cause in 100 runs; * topics not reached (glob)
   [1]
+  $ judge "$(finding "$vote" $leaders 10) $(breach durable_first "by_name=True, broken_rules=['durable_first']")"
+  It counts as new: its runs break a rule that was kept before, durable_first
+  FAILED: 1 new cause in 100 runs; 1 known cause ended 10% of the runs
+  [1]
+
+In a report of release 1.3.0, a finding also stands for the other rules that its runs break.
+
+  $ edit r.json "del b['single_failures']"
   $ judge "$(finding "$vote" $leaders 9) $(finding "$vote" $leaders 1 "broken_rules=['durable_first']")"
-  It counts as new: its runs also break a rule that was kept before, durable_first
+  It counts as new: its runs break a rule that was kept before, durable_first
   FAILED: 1 new cause in 100 runs; 1 known cause ended 9% of the runs
   [1]
   $ judge "$(finding "$vote" $leaders 9 "broken_rules=['durable_first']") $(finding "rule='durable_first'" $slow 1)"
-  FAILED: 1 new cause in 100 runs; * topics not reached (glob)
+  It counts as new: its runs break a rule that was kept before, durable_first
+  FAILED: 2 new causes in 100 runs; * topics not reached (glob)
   [1]
   $ judge "$(finding "$vote" $leaders 9) $(finding "rule='one_vote', function='g'" $leaders 1)"
   It counts as new: the baseline has such a failure in f, but this one is in g. If that code was only renamed or moved, update the baseline.

@@ -63,7 +63,7 @@ Node 3 needs many uncommitted entries before the next commit. Only one request i
 ## A node that campaigns without waiting is stopped, unless its clock jumps (all)
 
   $ raft 's/monotonic() + random/monotonic() - random/'
-  $ raftsim run behind.json --node threaded.py --max-steps 2000 --json | members check
+  $ raftsim run behind.json --node threaded.py --max-steps 2000 --json | members check | uniq
   "check":"contract.elections_without_end"
   [3]
   $ raft ''; scenario '"workload": {"clients": 0}, "faults": [{"at": "0s", "crash": [2, 3]}],

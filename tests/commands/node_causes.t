@@ -2,7 +2,7 @@ Crashes of programs: which are the same cause, and what is shown with them.
 
   $ scenario '"nodes": 1, "workload": {"clients": 0}, "expect": {"progress_within": "never"}' >idle.json
   $ cause() { # Prints the check, the node and the innermost function.
-  >   raftsim run idle.json --json "$@" 2>/dev/null | pick -o '"check":"[^"]*|In step [0-9]+, node .|"function":"[^"]*' |
+  >   raftsim run idle.json --json "$@" 2>/dev/null | pick -o '"check":"[^"]*|In step [0-9]+, node .|"function":"[^"]*' | uniq |
   >     sed -n 's/.*"//; s/contract.program_//; s/In step [0-9]*, //; 1,3p' | paste -s -d '|' || :
   > }
 

@@ -53,7 +53,7 @@ The node misbehaves after its start, so that a worker meets the limit.
 
   $ [ -z "$(left_out debugger)" ] || exit 80
   $ starts spin; export RAFTSIM_STEP_SECONDS=1
-  $ raftsim run idle.json --node mine.json --json --failures f | pick -o '"(check|function)":"[^"]*"'
+  $ raftsim run idle.json --node mine.json --json --failures f | pick -o '"(check|function)":"[^"]*"' | uniq
   "check":"contract.program_hung"
   "function":"misbehave"
   "function":"main"

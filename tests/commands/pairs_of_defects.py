@@ -75,12 +75,29 @@ static void emit(struct raft *raft, uint32_t to, struct raft_message message)
 }
 static uint64_t min(""")],
     "jitter": [("rand() % timeout_us", "rand() / 7 % timeout_us")],
+    # Both builds tick. With another jitter, they take the same steps for a long time.
+    "tick-jitter": [("jitter_us + 0)", "jitter_us + (raft->role == CANDIDATE) * 70000)")],
     "batch": [("MAX_ENTRIES 64", "MAX_ENTRIES 48")],
 }
 
+TICKS = [
+    ("    raft->config.set_timer(raft->config.user, timeout_us + jitter_us);",
+     "    jitter_us = (jitter_us + 0) % timeout_us;\n"
+     "    raft->ticks_left = (timeout_us + jitter_us) / 10000;\n"
+     "    raft->config.set_timer(raft->config.user, 10000);"),
+    ("    } else {\n        campaign(raft);",
+     "    } else if (--raft->ticks_left > 0) {\n"
+     "        raft->config.set_timer(raft->config.user, 10000);\n"
+     "    } else {\n        campaign(raft);")]
+
 QUICK = [("old-votes", "half-wins"), ("old-votes", "keeps-votes"),
          ("old-votes", "rename"), ("old-votes", "jitter"),
+         ("asks-early", "tick-jitter"),
          ("asserts", "comment"), ("asserts", "votes-twice")]
+
+
+def parent_of(defect, change):
+    return (defect, "ticks") if change == "tick-jitter" else (defect,)
 
 
 class Matrix:
@@ -97,10 +114,13 @@ class Matrix:
         subprocess.check_output([self.raftsim, "init"], cwd=folder)
         source = "#include <assert.h>\n" + (folder / "my_raft.c").read_text()
         for change in changes:
-            for text, replacement in {**DEFECTS, **EDITS}[change]:
+            for text, replacement in {**DEFECTS, **EDITS, "ticks": TICKS}[change]:
                 assert text in source, (change, text)
                 source = source.replace(text, replacement)
         (folder / "my_raft.c").write_text(source)
+        header = (folder / "my_raft.h").read_text()
+        (folder / "my_raft.h").write_text(
+            header.replace("struct raft {", "struct raft {\n    uint64_t ticks_left;"))
         subprocess.run(["cc", "-g", "-shared", "-fPIC", "-I" + self.include.strip(),
                         "my_raft.c", "my_node.c", "-o", "my.so"], cwd=folder, check=True)
         return folder
@@ -117,18 +137,19 @@ class Matrix:
         assert done.stdout.splitlines()[-1].startswith(report["verdict"].upper())
         return report["verdict"]
 
-    def prepare(self, defect, with_baseline):
-        folder = self.build(defect)
-        assert self.test(folder, "alone") == "failed", defect + " is not found alone"
+    def prepare(self, parent, with_baseline):
+        folder = self.build(*parent)
+        assert self.test(folder, "alone") == "failed", f"{parent} is not found alone"
         if with_baseline:
             self.test(folder, "update", "--runs", self.baseline_runs,
                       "--baseline", "known.json", "--update-baseline")
 
     def judge(self, old, change, ways):
         """Returns whether the verdict is right, for each way."""
-        folder = self.build(old, change)
+        folder = self.build(*parent_of(old, change), change)
+        parent = "+".join(parent_of(old, change))
         files = {"against": "my.so", "baseline": "known.json"}
-        verdicts = {way: self.test(folder, way, "--" + way, f"../{old}/{files[way]}")
+        verdicts = {way: self.test(folder, way, "--" + way, f"../{parent}/{files[way]}")
                     for way in ways}
         right = "failed" if change in DEFECTS else "passed"
         for way, verdict in verdicts.items():
@@ -140,7 +161,7 @@ class Matrix:
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("raftsim", type=Path)
-    parser.add_argument("--all", action="store_true", help="try all 140 cases")
+    parser.add_argument("--all", action="store_true", help="try all 150 cases")
     parser.add_argument("--runs", default="required", help="of each test")
     parser.add_argument("--baseline-runs", help="of each baseline (default: --runs)")
     parser.add_argument("--only", choices=["against", "baseline"])
@@ -155,7 +176,8 @@ def main():
     with tempfile.TemporaryDirectory() as folder, \
             ThreadPoolExecutor(os.cpu_count()) as pool:
         matrix = Matrix(options, options.keep or folder)
-        list(pool.map(lambda old: matrix.prepare(old, "baseline" in ways), dict(cases)))
+        parents = sorted({parent_of(*case) for case in cases})
+        list(pool.map(lambda parent: matrix.prepare(parent, "baseline" in ways), parents))
         judged = pool.map(lambda case: matrix.judge(*case, ways), cases)
         results = dict(zip(cases, judged))
 

@@ -132,6 +132,29 @@ There are rivals in two elections. After the change, nodes vote twice only in th
   $ raftsim merge report | pick -o '^corpus, .*failure;'
   corpus, churn-61.json: undecided: it did not fail, but it still breaks the rule that led to the failure;
 
+## A mistake that the saved scenario no longer reaches is not fixed (all)
+
+The leader commits entries of older terms, as in the paper's Figure 8. A larger batch only hides that from this scenario.
+
+  $ build() { sed "$1" example.c >my_raft.c; cc -g -shared -fPIC -I"$(raftsim --includedir)" my_raft.c my_node.c -o my.so; }
+  $ raftsim init >out; cp my_raft.c example.c; any_term='s/if (raft->log\[index\].term == raft->term) {/if (1) {/'
+  $ build "$any_term"; raftsim test --node ./my.so --runs 1000 --stop-after 1 --no-shrink --failures f >out 2>&1
+  [1]
+  $ again() { raftsim replay f --node ./my.so --strict | unwrap | pick -o 'STILL FAILING|UNDECIDED|FIXED|other scenarios still break that rule' | sort -u; }
+  $ build "$any_term; s/MAX_ENTRIES 64/MAX_ENTRIES 128/"; again
+  UNDECIDED
+  other scenarios still break that rule
+  [1]
+  $ build "$any_term; s/MAX_ENTRIES 64/MAX_ENTRIES 256/"; again
+  UNDECIDED
+  other scenarios still break that rule
+  [1]
+  $ build ''; again
+  FIXED
+  $ TMPDIR=/nowhere raftsim replay f --node ./my.so 2>&1 | unwrap | pick -o 'FIXED|could not be made' | sort -u
+  could not be made
+  [2]
+
 ## A stall is fixed if the leader now goes back after the first rejection that it ignored (all)
 
   $ mend 's/else min(len(self.log), before - 1)/else len(self.log)/'

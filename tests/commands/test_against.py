@@ -5,8 +5,9 @@
 
 Each world is a commit and its parent: the example of `raftsim init`, with assertions
 that fail in some runs. The commit changes the timing, and may move an assertion to other
-clusters, drop one, or add one. It has to fail exactly if it adds one that some run
-reaches, with and without shards, and only that assertion may count as new.
+clusters, drop one, or add one. With and without shards, it has to fail if it adds one
+that some run reaches. One that has moved may count as new too, because it has become
+more frequent in its new cluster. No other may.
 """
 
 import dataclasses
@@ -102,12 +103,14 @@ def check_world(raftsim: str, seed: int) -> tuple[str, list[str]]:
             report_of(folder, f"shard-{i}", [*sweep, "--shard", f"{i}/2"])
         merged = report_of(folder, "merged", [raftsim, "merge", "shard-1", "shard-2"])
 
+    sizes = {site.name: site.size for site in parent}
+    changed = {site.name for site in commit if site.size != sizes.get(site.name)}
     problems = []
     for way, report in {"whole": whole, "merged": merged}.items():
         added = sites_with(report, {"new", "open", "old"}) & {"added"}
         new = sites_with(report, {"new", "new_rule", "risen"})
-        if new != added or report["verdict"] != ("failed" if added else "passed"):
-            verdict = report["verdict"]
+        verdict = report["verdict"]
+        if new - changed or verdict != ("failed" if added or new else "passed"):
             problems.append(f"world {seed}, {way}: {verdict}, with {new} as new")
     return whole["verdict"], problems
 

@@ -37,7 +37,7 @@ enum mode { ALONE, WITH_BASELINE, WITH_OTHER_BUILD, MODES };
 
 struct run_spec {
     uint32_t topic;
-    bool fails, has_one_node, breaks_new_rule;
+    bool fails, has_one_node, is_secondary, has_risen;
     enum harm harm;
     unsigned place; /* Index into `functions`. */
     struct examined examined;
@@ -101,13 +101,16 @@ static struct finding finding_of(const struct world *world,
     run.seed = seed;
     run.is_survived = spec->harm == RISK && world->mode != ALONE;
     run.examined = spec->examined;
-    run.rule_violations[0] = (struct rule_violation){.rule = "durable_first"};
-    run.n_rule_violations = spec->breaks_new_rule;
+    run.is_secondary = run.is_behind_end =
+        spec->is_secondary && spec->harm == BREACH;
     failed_run_set_diagnosis(&run, &diagnosis);
 
     struct finding finding =
         finding_of_run(&run, "churn", spec->topic, n_topics);
-    reference_describe(&world->reference, &finding, false);
+    reference_describe(&world->reference, &(struct findings){0}, &finding,
+                       false);
+    finding.other.has_risen = spec->has_risen;
+    finding.other.is_checked = spec->is_secondary;
     finding.other.is_searched = true;
     finding.other.is_found = world->is_old[spec->harm][spec->place];
     failed_run_free(&run);
@@ -120,7 +123,7 @@ static struct run_spec draw_failure(struct world *world)
     spec.topic = below(world, N_TOPICS);
     spec.harm = below(world, HARMS);
     spec.place = below(world, PLACES);
-    spec.breaks_new_rule = below(world, 60) == 0;
+    spec.is_secondary = below(world, 10) == 0;
     spec.examined.is_done = below(world, 60) > 0;
     if (world->mode == WITH_OTHER_BUILD) {
         uint32_t draw = below(world, 30);
@@ -128,8 +131,7 @@ static struct run_spec draw_failure(struct world *world)
         spec.examined.comparison = draw % 2 == 0 && is_old
                                        ? COMPARISON_IDENTICAL
                                        : COMPARISON_DIFFERENT;
-        spec.examined.comparison =
-            draw == 0 ? COMPARISON_CAUSED : spec.examined.comparison;
+        spec.has_risen = draw == 1;
         spec.examined.is_only_here = below(world, 4) > 0;
     }
     return spec;

@@ -8,6 +8,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
+#include "sim/base/text.h"
 #include "sim/check/checks.h"
 #include "sim/check/survivable.h"
 #include "tools/command/causes/format_1.h"
@@ -34,7 +35,7 @@ bool baseline_predates(const struct baseline *baseline, const char *scenario)
 
 bool baseline_predates_rule(const struct baseline *baseline, const char *name)
 {
-    return (baseline->version < 3 && failure_is_own_miss(name)) ||
+    return (baseline->version < 3 && name[0] == '/') ||
            format_1_predates_rule(baseline, name);
 }
 
@@ -91,16 +92,40 @@ struct identity baseline_former_identity(const struct baseline *baseline,
     return (struct identity){0};
 }
 
+/* Release 1.3.0 made one entry of all that a run had missed, together with its
+ * first broken rule. Returns whether the finding is a part of such an entry. */
+static bool has_part(const struct baseline_entry *entry,
+                     const struct finding *finding)
+{
+    const char *misses = entry->identity.parts[IDENTITY_CHECK];
+    if (finding->id.type != FAILURE_EXPECTATION ||
+        strchr(misses, ',') == NULL) {
+        return false;
+    }
+    if (finding->id.rule[0] != '\0') {
+        struct identity of_rule = entry->identity;
+        identity_set(&of_rule, IDENTITY_CHECK, NULL);
+        return identity_compare(&of_rule, &finding->identity) == 0;
+    }
+    char *list = sim_format(", %s,", misses);
+    char *item = sim_format(", %s,", finding->id.kind);
+    bool is_listed = strstr(list, item) != NULL;
+    free(item);
+    free(list);
+    return is_listed;
+}
+
 /* Returns the first entry that accepts the finding, or NULL. */
 static const struct baseline_entry *entry_of(const struct baseline *baseline,
                                              const struct finding *finding)
 {
     for (size_t i = 0; i < baseline->n_entries; i++) {
         const struct baseline_entry *entry = &baseline->entries[i];
-        if (baseline_covers(entry, finding) &&
-            (finding->result == TEST_DEVIATES ||
-             baseline_find_check(entry, finding) != NULL ||
-             format_1_has_any_check(entry))) {
+        if (has_part(entry, finding) ||
+            (baseline_covers(entry, finding) &&
+             (finding->result == TEST_DEVIATES ||
+              baseline_find_check(entry, finding) != NULL ||
+              format_1_has_any_check(entry)))) {
             return entry;
         }
     }
@@ -174,8 +199,9 @@ static struct rates_stratum *count_finished(const struct baseline *baseline,
 static bool shares_rate(const struct baseline_entry *entry,
                         const struct finding *finding)
 {
-    return baseline_covers(entry, finding) ||
-           format_1_shares_rate(entry, finding);
+    return !finding->is_by_name &&
+           (baseline_covers(entry, finding) || has_part(entry, finding) ||
+            format_1_shares_rate(entry, finding));
 }
 
 static void add_old_hits(struct rates_stratum *strata,
@@ -267,6 +293,7 @@ static bool is_absent(const struct baseline *baseline,
 {
     for (size_t i = 0; i < findings->count; i++) {
         if (baseline_covers(entry, &findings->items[i]) ||
+            has_part(entry, &findings->items[i]) ||
             identity_is_alike(&entry->identity, &findings->items[i].identity)) {
             return false;
         }

@@ -2,24 +2,10 @@
 
 #include <assert.h>
 #include <stddef.h>
-#include <string.h>
 
 #include "tools/command/cli/strvec.h"
 #include "tools/command/failure/failed_run.h"
 #include "tools/command/failure/failure.h"
-#include "tools/command/statistics/rates.h"
-
-/* A cause is more frequent than in the other build if its runs are less likely
- * than this. Ten runs against none are enough. */
-#define MIN_CHANCE_OF_PAIRS 1e-3
-
-/* A harmless change of timing can move a rate within one scenario, so there it
- * also has to grow by this factor. */
-#define MIN_LEAP 5u
-
-/* So many runs of one finding are suspect, whatever happens in other scenarios.
- */
-#define MANY_RUNS 5u
 
 static bool has_baseline(const struct criteria *criteria)
 {
@@ -28,43 +14,73 @@ static bool has_baseline(const struct criteria *criteria)
 
 /* --- one finding ---------------------------------------------------------- */
 
-bool decision_has_old_cause(const struct findings *findings,
-                            const struct finding *finding)
+struct finding_in_other decision_evidence(const struct findings *findings,
+                                          const struct finding *finding)
 {
-    bool is_old = finding->other.is_found || finding->other.is_rare_stall;
-    for (size_t i = 0; i < findings->count && !is_old; i++) {
+    struct finding_in_other all = finding->other;
+    for (size_t i = 0; i < findings->count; i++) {
         const struct finding *other = &findings->items[i];
-        is_old = other->other.is_found &&
-                 finding_is_same_harm(other, finding) &&
-                 identity_compare(&other->identity, &finding->identity) == 0;
+        if (finding_is_same_cause(other, finding)) {
+            all.is_found |= other->other.is_found;
+            all.is_searched |= other->other.is_searched;
+            all.has_risen |= other->other.has_risen;
+        }
     }
-    return is_old;
+    return all;
 }
 
 static enum finding_standing standing_in_other(const struct findings *findings,
                                                const struct finding *finding)
 {
-    switch (finding->example.run.examined.comparison) {
-    case COMPARISON_IDENTICAL:
+    if (finding->example.run.examined.comparison == COMPARISON_IDENTICAL) {
         return STANDING_OLD;
-    case COMPARISON_DIFFERENT:
-        if (!finding->other.is_searched) {
-            return STANDING_OPEN;
-        }
-        return decision_has_old_cause(findings, finding) ? STANDING_OLD
-                                                         : STANDING_NEW;
-    case COMPARISON_NONE:
-    case COMPARISON_CAUSED:
-    case COMPARISONS:
-        break;
     }
-    return STANDING_NEW;
+    const struct finding_in_other cause = decision_evidence(findings, finding);
+    if (cause.has_risen) {
+        return cause.is_found ? STANDING_RISEN : STANDING_NEW;
+    }
+    if (!cause.is_found) {
+        return cause.is_searched ? STANDING_NEW : STANDING_OPEN;
+    }
+    return finding->other.sample > 0 && !finding->other.is_searched
+               ? STANDING_OPEN
+               : STANDING_OLD;
+}
+
+/* Returns whether the finding fails if there is nothing to compare it with. */
+static bool fails_alone(const struct finding *finding,
+                        const struct criteria *criteria)
+{
+    return criteria->is_sweep ||
+           (finding->result != TEST_UNDECIDED &&
+            (finding->result != TEST_DEVIATES || criteria->rules_fail));
+}
+
+static enum finding_standing standing_by_name(const struct finding *finding,
+                                              const struct criteria *criteria)
+{
+    if (finding->new_rules.count == 0) {
+        return !fails_alone(finding, criteria) ? STANDING_NONE
+               : has_baseline(criteria)        ? STANDING_KNOWN
+                                               : STANDING_OLD;
+    }
+    if (has_baseline(criteria)) {
+        return STANDING_NEW_RULE;
+    }
+    if (!finding->other.is_searched) {
+        return STANDING_OPEN;
+    }
+    /* A commit that only lets raftsim see more has broken nothing. */
+    return finding->other.is_checked ? STANDING_NEW_RULE : STANDING_NONE;
 }
 
 static enum finding_standing standing_of(const struct findings *findings,
                                          const struct finding *finding,
                                          const struct criteria *criteria)
 {
+    if (finding->is_by_name) {
+        return standing_by_name(finding, criteria);
+    }
     if (!finding->may_be_old) {
         return STANDING_NONE;
     }
@@ -83,52 +99,55 @@ static void set_standing(struct finding *finding,
                          enum finding_standing standing,
                          const struct criteria *criteria)
 {
-    bool counts = criteria->is_sweep ||
-                  (finding->result != TEST_UNDECIDED &&
-                   (finding->result != TEST_DEVIATES || criteria->rules_fail));
     finding->standing = standing;
-    if (finding->may_be_old) {
+    if (finding->may_be_old || finding->is_by_name) {
         finding->is_allowed = finding_is_known(finding);
     }
-    finding->fails = counts && !finding->is_allowed && !finding->is_witness &&
-                     standing != STANDING_OPEN &&
-                     standing != STANDING_UNCONFIRMED;
+    finding->fails =
+        (fails_alone(finding, criteria) || standing == STANDING_NEW_RULE) &&
+        !finding->is_allowed && standing != STANDING_OPEN &&
+        standing != STANDING_UNCONFIRMED;
+}
+
+static bool is_old_name(const struct findings *findings, const char *name,
+                        const struct criteria *criteria)
+{
+    if (!has_baseline(criteria)) {
+        return strvec_has(&findings->other.broken_rules, name);
+    }
+    return criteria->accepts_all ||
+           strvec_has(&criteria->baseline->broken_rules, name) ||
+           baseline_predates_rule(criteria->baseline, name);
 }
 
 void decision_judge(const struct findings *findings, struct finding *finding,
                     const struct criteria *criteria)
 {
-    set_standing(finding, standing_of(findings, finding, criteria), criteria);
-
-    const struct strvec *old_rules = has_baseline(criteria)
-                                         ? &criteria->baseline->broken_rules
-                                         : &findings->other.broken_rules;
     bool is_identical =
         finding->example.run.examined.comparison == COMPARISON_IDENTICAL;
+    bool has_names =
+        !finding->may_be_old || (finding->is_of_whole_runs && !is_identical);
     strvec_free(&finding->new_rules);
-    for (size_t i = 0; i < finding->broken_rules.count; i++) {
-        const char *rule = finding->broken_rules.items[i];
-        if (!is_identical && !criteria->accepts_all &&
-            !strvec_has(old_rules, rule) &&
-            !(has_baseline(criteria) &&
-              baseline_predates_rule(criteria->baseline, rule))) {
-            strvec_add(&finding->new_rules, "%s", rule);
+    for (size_t i = 0; has_names && i < finding->broken_rules.count; i++) {
+        const char *name = finding->broken_rules.items[i];
+        if (!is_old_name(findings, name, criteria)) {
+            strvec_add(&finding->new_rules, "%s", name);
         }
     }
 
-    /* A diagnosis can blame an old breach for the harm of a new one. */
-    if ((finding_is_known(finding) ||
-         finding->standing == STANDING_UNCONFIRMED) &&
-        finding->new_rules.count > 0) {
+    set_standing(finding, standing_of(findings, finding, criteria), criteria);
+    if (finding->is_of_whole_runs && finding->new_rules.count > 0 &&
+        (finding_is_known(finding) ||
+         finding->standing == STANDING_UNCONFIRMED)) {
         set_standing(finding, STANDING_NEW_RULE, criteria);
     }
     finding->is_old_deviation =
-        !finding->may_be_old && finding->result == TEST_DEVIATES &&
-        finding->new_rules.count == 0 &&
-        (is_identical || strvec_has(old_rules, finding->id.rule));
+        finding->standing == STANDING_NONE &&
+        finding->result == TEST_DEVIATES && finding->new_rules.count == 0 &&
+        is_old_name(findings, finding->id.rule, criteria);
 }
 
-/* --- rates ---------------------------------------------------------------- */
+/* --- all findings --------------------------------------------------------- */
 
 static uint64_t count_runs(const struct topic_list *topics)
 {
@@ -139,119 +158,14 @@ static uint64_t count_runs(const struct topic_list *topics)
     return runs;
 }
 
-/* Only the runs count in which one build fails so and the other gets to the
- * end. A fix of another defect then raises no rate. */
-static struct rates_stratum count_pairs(const struct findings *findings,
-                                        const struct topic_list *topics,
-                                        const struct finding *finding)
-{
-    uint64_t signature = finding->other.signature;
-    struct rates_stratum rates = {
-        .old_hits = other_build_runs_only_there(&findings->other, signature),
-        .old_runs = findings->other.runs,
-        .new_runs = count_runs(topics)};
-    for (size_t i = 0; i < findings->count; i++) {
-        const struct finding_in_other *each = &findings->items[i].other;
-        rates.new_hits +=
-            each->signature == signature ? each->runs_only_here : 0;
-    }
-    return rates;
-}
-
-bool decision_may_have_risen(const struct findings *findings,
-                             const struct topic_list *topics,
-                             const struct finding *finding)
-{
-    const struct rates_stratum rates = count_pairs(findings, topics, finding);
-    return rates.new_hits > 2 * rates.old_hits ||
-           finding->other.runs_only_here >= MANY_RUNS;
-}
-
-bool decision_has_leapt(const struct paired_runs *pairs)
-{
-    const struct rates_stratum rates = {.old_hits = pairs->only_there,
-                                        .old_runs = pairs->seeds,
-                                        .new_hits = pairs->only_here,
-                                        .new_runs = pairs->seeds};
-    return pairs->only_here > MIN_LEAP * pairs->only_there &&
-           rates_chance_of_share(&rates) < MIN_CHANCE_OF_PAIRS;
-}
-
-bool decision_has_risen(const struct findings *findings,
-                        const struct topic_list *topics,
-                        const struct finding *finding)
-{
-    const struct rates_stratum rates = count_pairs(findings, topics, finding);
-    return rates_chance_of_share(&rates) < MIN_CHANCE_OF_PAIRS ||
-           decision_has_leapt(&finding->other.own);
-}
-
-bool decision_is_beyond_chance(uint64_t hits, uint64_t runs)
-{
-    const struct rates_stratum rates = {
-        .old_runs = runs, .new_hits = hits, .new_runs = runs};
-    return rates_chance_of_share(&rates) < MIN_CHANCE_OF_PAIRS;
-}
-
-bool decision_is_gone(const struct findings *findings,
-                      const struct other_tally *tally)
-{
-    for (size_t i = 0; i < findings->count; i++) {
-        if (findings->items[i].other.signature == tally->signature) {
-            return false;
-        }
-    }
-    return decision_is_beyond_chance(tally->runs, findings->other.runs);
-}
-
-/* A rate can only take an acceptance back. */
-static void judge_rate(const struct findings *findings,
-                       const struct topic_list *topics, struct finding *finding,
-                       const struct criteria *criteria)
-{
-    assert(finding_is_known(finding));
-    if (has_baseline(criteria)) {
-        set_standing(
-            finding,
-            baseline_judge_rate(criteria->baseline, findings, topics, finding),
-            criteria);
-    } else if (finding->example.run.examined.comparison ==
-               COMPARISON_DIFFERENT) {
-        finding->rates = count_pairs(findings, topics, finding);
-        if (decision_has_risen(findings, topics, finding)) {
-            set_standing(finding, STANDING_RISEN, criteria);
-        }
-    }
-}
-
-/* --- all findings --------------------------------------------------------- */
-
-/* If old failures count for a rule that was kept before, the finding about that
- * rule fails with them, so that it is what the user sees. */
-static void blame_new_rules(struct findings *findings, struct finding *finding)
-{
-    for (size_t i = 0; i < findings->count; i++) {
-        const struct finding *other = &findings->items[i];
-        if (other->fails && other->standing == STANDING_NEW_RULE &&
-            finding->result == TEST_DEVIATES && !finding->is_allowed &&
-            !finding->may_be_old &&
-            strvec_has(&other->new_rules, finding->id.rule)) {
-            finding->fails = true;
-            finding->is_behind_old = true;
-        }
-    }
-}
-
 /* Sets what only the screen and the reports need to know. */
 static void prepare_reports(struct findings *findings, bool has_failed)
 {
     for (size_t i = 0; i < findings->count; i++) {
         struct finding *finding = &findings->items[i];
         finding->is_skipped = has_failed && finding->standing == STANDING_OPEN;
-        finding->is_behind_old = false;
         finding->other.n_runs =
             findings->other.runs + findings->other.further_runs;
-        blame_new_rules(findings, finding);
     }
 }
 
@@ -303,9 +217,13 @@ struct decision decision_make(struct findings *findings,
         struct finding *finding = &findings->items[i];
         assert(finding->n_topics == topics->count);
         decision_judge(findings, finding, criteria);
-        if (finding_is_known(finding) && !criteria->skips_rates &&
-            !criteria->accepts_all) {
-            judge_rate(findings, topics, finding, criteria);
+        /* A rate can only take an acceptance back. */
+        if (finding->standing == STANDING_KNOWN && finding->may_be_old &&
+            !criteria->skips_rates && !criteria->accepts_all) {
+            set_standing(finding,
+                         baseline_judge_rate(criteria->baseline, findings,
+                                             topics, finding),
+                         criteria);
         }
 
         uint64_t ended = count_ended_runs(finding, topics);

@@ -65,35 +65,10 @@ struct decision decision_make(struct findings *findings,
 void decision_judge(const struct findings *findings, struct finding *finding,
                     const struct criteria *criteria);
 
-/* Returns whether the other build has shown the finding's cause, for this
- * finding or for another one. */
-bool decision_has_old_cause(const struct findings *findings,
-                            const struct finding *finding);
-
-/* Returns whether this build alone has the finding's signature more than twice
- * as often as the other build alone, or the finding itself in many runs. Either
- * may be chance. */
-bool decision_may_have_risen(const struct findings *findings,
-                             const struct topic_list *topics,
-                             const struct finding *finding);
-
-/* Returns whether this build fails many times as often, beyond chance. */
-bool decision_has_leapt(const struct paired_runs *pairs);
-
-/* Returns whether the finding's signature is more frequent than in the other
- * build, beyond chance: in all runs, or in its own scenario. */
-bool decision_has_risen(const struct findings *findings,
-                        const struct topic_list *topics,
-                        const struct finding *finding);
-
-/* Returns whether so many of one build's runs, against none of as many of
- * another's, are beyond chance. */
-bool decision_is_beyond_chance(uint64_t hits, uint64_t runs);
-
-/* Returns whether the tally is beyond chance, and no run of this build has its
- * signature. */
-bool decision_is_gone(const struct findings *findings,
-                      const struct other_tally *tally);
+/* Returns what is known of the finding's cause in the other build: whether it
+ * `is_found`, `is_searched` or `has_risen` for any finding with that cause. */
+struct finding_in_other decision_evidence(const struct findings *findings,
+                                          const struct finding *finding);
 
 /* Returns the result's name in JSON, and the word that begins the last line. */
 struct test_label decision_label(const struct decision *decision,

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "tools/command/causes/decision.h"
 #include "tools/command/guard/leaks.h"
 
 const struct test_label test_labels[TEST_RESULTS] = {
@@ -37,12 +36,6 @@ enum test_result test_result_of(const struct failure *failure)
     }
     return strcmp(failure->what, "settings_obeyed") == 0 ? TEST_DISOBEYS
                                                          : TEST_UNSAFE;
-}
-
-void finding_note_broken_rules(struct finding *finding)
-{
-    strvec_free(&finding->broken_rules);
-    finding->broken_rules = failed_run_breaches(&finding->example.run);
 }
 
 bool finding_is_known(const struct finding *finding)
@@ -187,6 +180,12 @@ bool finding_is_same_harm(const struct finding *a, const struct finding *b)
            a->example.run.stall == b->example.run.stall;
 }
 
+bool finding_is_same_cause(const struct finding *a, const struct finding *b)
+{
+    return finding_is_same_harm(a, b) &&
+           identity_compare(&a->identity, &b->identity) == 0;
+}
+
 struct stored_run stored_run_copy(const struct stored_run *run)
 {
     struct stored_run copy = *run;
@@ -255,15 +254,9 @@ static bool has_same_evidence(const struct finding *a, const struct finding *b)
 {
     const struct failed_run *first = &a->example.run;
     const struct failed_run *second = &b->example.run;
-    /* How rare a stall is depends on its scenario. */
-    if (failure_is_stall(&a->id) &&
-        first->examined.comparison == COMPARISON_DIFFERENT &&
-        strcmp(a->example.scenario, b->example.scenario) != 0) {
-        return false;
-    }
     return identity_compare(&a->identity, &b->identity) == 0 &&
            identity_compare(&a->former_identity, &b->former_identity) == 0 &&
-           strvec_equal(&a->broken_rules, &b->broken_rules) &&
+           a->other.sample == b->other.sample &&
            a->example.diagnosis.is_untraced ==
                b->example.diagnosis.is_untraced &&
            first->is_survived == second->is_survived &&
@@ -271,12 +264,24 @@ static bool has_same_evidence(const struct finding *a, const struct finding *b)
            first->examined.comparison == second->examined.comparison;
 }
 
+/* Returns whether its runs count as ended by another failure, although this one
+ * would have ended them too. */
+static bool is_hidden_end(const struct finding *finding)
+{
+    return finding->example.run.is_behind_end &&
+           finding->id.type != FAILURE_EXPECTATION;
+}
+
 /* Compares the first broken rules too, because two defects can fail alike. */
 static bool is_same_finding(const struct finding *a, const struct finding *b)
 {
     if (!finding_is_same_harm(a, b) ||
         strcmp(a->first_rule, b->first_rule) != 0 ||
-        a->may_be_old != b->may_be_old || a->is_witness != b->is_witness) {
+        a->may_be_old != b->may_be_old || a->is_by_name != b->is_by_name ||
+        a->is_of_whole_runs != b->is_of_whole_runs ||
+        is_hidden_end(a) != is_hidden_end(b) ||
+        ((a->is_by_name || a->is_of_whole_runs) &&
+         !strvec_equal(&a->broken_rules, &b->broken_rules))) {
         return false;
     }
     return a->may_be_old ? has_same_evidence(a, b)
@@ -306,12 +311,17 @@ static void join_follow_ups(struct test_follow_up *follow_up,
     }
 }
 
-/* The evidence of a rise holds only for its own scenario, and is never lost. */
+/* The result of an experiment holds only for its own scenario, and so keeps its
+ * example. */
+static int rank_evidence(const struct finding *finding)
+{
+    return finding->other.has_risen + (finding->other.own.seeds > 0);
+}
+
 static bool has_better_example(const struct finding *a, const struct finding *b)
 {
-    bool has_leapt = decision_has_leapt(&a->other.own);
-    if (has_leapt != decision_has_leapt(&b->other.own)) {
-        return has_leapt;
+    if (rank_evidence(a) != rank_evidence(b)) {
+        return rank_evidence(a) > rank_evidence(b);
     }
     return finding_example_compare(&a->example, &b->example) < 0;
 }
@@ -325,11 +335,7 @@ static void join(struct finding *there, struct finding *finding)
     join_follow_ups(&there->follow_up, &finding->follow_up);
     join_broken_rules(&there->broken_rules, &finding->broken_rules);
     there->other.runs_only_here += finding->other.runs_only_here;
-    /* Two shards that have both measured a stall have to agree. */
-    there->other.is_rare_stall =
-        there->other.is_searched && finding->other.is_searched
-            ? there->other.is_rare_stall && finding->other.is_rare_stall
-            : there->other.is_rare_stall || finding->other.is_rare_stall;
+    there->other.is_checked |= finding->other.is_checked;
     there->other.is_searched |= finding->other.is_searched;
     there->other.is_found |= finding->other.is_found;
     there->other.is_alike &= finding->other.is_alike;
@@ -342,6 +348,7 @@ static void join(struct finding *there, struct finding *finding)
         other = there->example;
         there->example = finding->example;
         there->other.own = finding->other.own;
+        there->other.has_risen = finding->other.has_risen;
     }
     finding->example = other;
     finding_free(finding);
@@ -369,7 +376,7 @@ void findings_merge(struct findings *findings, struct findings *other)
     findings_sort(findings);
 }
 
-/* Orders findings. No two of them have the same example. */
+/* Orders findings. Only failures of one run can have the same example. */
 static int compare_findings(const void *first, const void *second)
 {
     const struct finding *a = first;
@@ -379,6 +386,10 @@ static int compare_findings(const void *first, const void *second)
     }
     if (a->is_allowed != b->is_allowed) {
         return compare_numbers(a->is_allowed, b->is_allowed);
+    }
+    /* What is clearly more frequent here tells more than a rare failure. */
+    if (a->other.has_risen != b->other.has_risen) {
+        return a->other.has_risen ? -1 : 1;
     }
     /* A cause that is plainly new tells more than a doubt about an old one. */
     if ((a->standing > STANDING_NEW) != (b->standing > STANDING_NEW)) {
@@ -390,13 +401,11 @@ static int compare_findings(const void *first, const void *second)
     if (a->result != b->result) {
         return compare_numbers(b->result, a->result);
     }
-    /* The step that a commit has changed tells more than its later harm. */
-    if (a->example.run.examined.comparison !=
-        b->example.run.examined.comparison) {
-        return compare_numbers(a->example.run.examined.comparison,
-                               b->example.run.examined.comparison);
+    if (rank_evidence(a) != rank_evidence(b)) {
+        return rank_evidence(b) - rank_evidence(a);
     }
-    return finding_example_compare(&a->example, &b->example);
+    int order = finding_example_compare(&a->example, &b->example);
+    return order != 0 ? order : identity_compare(&a->identity, &b->identity);
 }
 
 void findings_sort(struct findings *findings)

@@ -91,7 +91,7 @@ enum finding_standing {
     STANDING_KNOWN,       /* The baseline has it. */
     STANDING_OLD,         /* The other build has it. */
     STANDING_NEW,         /* Neither has its cause. */
-    STANDING_NEW_RULE,    /* Its runs break a rule that was kept before. */
+    STANDING_NEW_RULE,    /* That rule was kept, or expectation met, before. */
     STANDING_NEW_HARM,    /* Its cause did not fail this check before. */
     STANDING_RISEN,       /* Its rate has risen beyond chance. */
     STANDING_NO_RATE,     /* It is ambiguous, and has no rate to compare. */
@@ -99,23 +99,27 @@ enum finding_standing {
     STANDING_UNCONFIRMED, /* An entry of format 1 may stand for it. */
 };
 
-/* Seeds that both builds have run, and those in which one build has a failure
- * while the other gets to the end without it. */
+/* The result of experiment.h in one scenario. */
 struct paired_runs {
-    uint64_t seeds, only_here, only_there;
+    uint64_t seeds;       /* Both builds have run these. */
+    uint64_t here, there; /* Those in which each has failed in this way. */
+    /* Those of them in which the other one has got as far without that. */
+    uint64_t only_here, only_there;
 };
 
 /* The evidence on a finding whose runs are not identical in the other build. */
 struct finding_in_other {
     uint64_t signature; /* See identity_signature(); 0 without that build. */
-    uint64_t runs_only_here; /* Those that the other build has finished without
-                                it. */
-    bool is_searched; /* The search for its cause in that build is over. */
-    bool is_found;
-    bool is_rare_stall; /* It is accepted by the experiment of stall_kind.h. */
-    uint64_t n_runs;    /* All that it has made. The decision sets this. */
-    bool is_alike;      /* That build fails alike in each of these very runs. */
-    struct paired_runs own; /* In its own scenario; see own_rate_compare(). */
+    uint64_t runs_only_here; /* Those that it has finished without this. */
+    uint64_t sample; /* If it is not 0, it needs an experiment of its own. */
+    struct paired_runs own; /* All zero until that has been made. */
+    bool has_risen;         /* It is clearly more frequent in this build. */
+    bool is_alike;    /* That build fails alike in each of these very runs. */
+    bool is_found;    /* That build has shown its cause in any run. */
+    bool is_searched; /* The search for that is over. */
+    bool is_checked;  /* A whole run there was checked for each rule that can be
+                         checked here. */
+    uint64_t n_runs;  /* All that it has made. The decision sets this. */
 };
 
 /* All runs that failed in the same way. */
@@ -135,26 +139,26 @@ struct finding {
 
     /* These are zero without a baseline or another build. */
     bool may_be_old; /* It fails unless it is old, so its runs were examined. */
-    /* The rules that each run broke, sorted. Without `may_be_old`, it has those
-     * that any of them broke. */
-    struct strvec broken_rules;
+    /* It is a broken rule or a miss, and is old if its name is. */
+    bool is_by_name;
+    /* It is from a report of release 1.3.0 or earlier, and so also stands for
+     * the other rules and misses of its runs. Those are compared by name. */
+    bool is_of_whole_runs;
+    struct strvec broken_rules; /* The failed_run_names() of its runs. */
     /* That of the baseline's entry whose own run now has this cause. */
     struct identity former_identity;
     struct identity
         nearest; /* An old cause that differs at most in its place. */
     struct finding_in_other other;
-    bool is_witness; /* See witness.h. It has no runs of its own. */
 
     /* The rest is its judgement, which only decision.h makes. */
     bool fails;
     enum finding_standing standing;
-    struct strvec
-        new_rules; /* Those of its broken rules that were kept before. */
+    struct strvec new_rules;    /* Those of `broken_rules` that are not old. */
     struct rates_stratum rates; /* Of its cause and check: then, and now. */
     /* Its runs did no harm, and broke only rules that the baseline has. */
     bool is_old_deviation;
-    bool is_behind_old; /* It fails because old failures follow its breach. */
-    bool is_skipped;    /* It is open, but another finding fails anyway. */
+    bool is_skipped; /* It is open, but another finding fails anyway. */
 };
 
 /* All zero is an empty list. */
@@ -194,10 +198,6 @@ struct finding finding_of_run(const struct failed_run *run,
                               const char *scenario, uint32_t topic,
                               uint32_t n_topics);
 
-/* Sets `broken_rules` from the finding's run. A missed expectation counts as a
- * rule, so that an old failure later in the run does not excuse it. */
-void finding_note_broken_rules(struct finding *finding);
-
 /* Returns whether the finding is accepted as old. */
 bool finding_is_known(const struct finding *finding);
 
@@ -219,6 +219,9 @@ const char *finding_title(const struct finding *cause);
 
 /* Returns whether both failed the same check, with the same kind of stall. */
 bool finding_is_same_harm(const struct finding *a, const struct finding *b);
+
+/* Returns whether both also have the same identity. */
+bool finding_is_same_cause(const struct finding *a, const struct finding *b);
 
 /* Orders examples as strcmp() does, the easiest first. */
 int finding_example_compare(const struct finding_example *a,

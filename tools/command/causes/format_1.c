@@ -399,10 +399,9 @@ static void take_repeat(struct plan *self, const struct plan_batch *batch,
     }
 
     struct finding finding = finding_of_run(run, "", 0, 1);
-    finding_note_broken_rules(&finding);
+    finding.broken_rules = failed_run_names(run);
     const char *rule = entry->identity.parts[IDENTITY_RULE];
-    bool fits_rule = rule[0] == '\0' ||
-                     strvec_has(&finding.broken_rules, rule) ||
+    bool fits_rule = rule[0] == '\0' || failed_run_breaks(run, rule) ||
                      blames_receiver(entry, &finding);
     if (fits_rule && format_1_may_mean(entry, &finding) &&
         !has_like_stall(entry, &finding)) {

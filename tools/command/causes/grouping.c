@@ -122,13 +122,6 @@ static bool belongs_under(const struct finding *finding,
         finding_is_same_harm(first, finding)) {
         return true;
     }
-    /* An old cause that fails only for a new rule would distract from that. */
-    if (finding->standing == STANDING_NEW_RULE &&
-        (first->standing == STANDING_NEW || first->is_behind_old) &&
-        first->fails &&
-        strvec_has(&finding->new_rules, first->identity.parts[IDENTITY_RULE])) {
-        return true;
-    }
     return (first->fails || !finding->fails) &&
            (!first->is_old_deviation || finding->is_old_deviation) &&
            first->is_allowed == finding->is_allowed &&

@@ -21,7 +21,12 @@ static const struct field finding_fields[] = {
     {"first_rule", FIELD_CHARS, FINDING_AT(first_rule), FIELD_IF_SET},
     {"broken_rules", FIELD_STRINGS, FINDING_AT(broken_rules), FIELD_IF_SET},
     {"allowed", FIELD_FLAG, FINDING_AT(is_allowed)},
-    {"witness", FIELD_FLAG, FINDING_AT(is_witness), FIELD_IF_SET},
+    {"whole_runs", FIELD_FLAG, FINDING_AT(is_of_whole_runs), FIELD_IF_SET},
+    {"by_name", FIELD_FLAG, FINDING_AT(is_by_name), FIELD_IF_SET},
+    {"secondary", FIELD_FLAG, FINDING_AT(example.run.is_secondary),
+     FIELD_IF_SET},
+    {"behind_end", FIELD_FLAG, FINDING_AT(example.run.is_behind_end),
+     FIELD_IF_SET},
     {"scenario", FIELD_LINE, FINDING_AT(example.scenario), FIELD_REQUIRED},
     {"place", FIELD_NUMBER, FINDING_AT(example.position), FIELD_REQUIRED},
     {"staged", FIELD_FLAG, FINDING_AT(example.is_on_new_cluster), FIELD_IF_SET},
@@ -73,7 +78,11 @@ static const struct field other_fields[] = {
      FIELD_IF_SET},
     {"own_only_there", FIELD_NUMBER, FINDING_AT(other.own.only_there),
      FIELD_IF_SET},
-    {"rare_stall", FIELD_FLAG, FINDING_AT(other.is_rare_stall), FIELD_IF_SET},
+    {"own_here", FIELD_NUMBER, FINDING_AT(other.own.here), FIELD_IF_SET},
+    {"own_there", FIELD_NUMBER, FINDING_AT(other.own.there), FIELD_IF_SET},
+    {"sample", FIELD_NUMBER, FINDING_AT(other.sample), FIELD_IF_SET},
+    {"risen", FIELD_FLAG, FINDING_AT(other.has_risen), FIELD_IF_SET},
+    {"checked", FIELD_FLAG, FINDING_AT(other.is_checked), FIELD_IF_SET},
     {0},
 };
 
@@ -91,7 +100,6 @@ static const char *const standing_names[] = {
 
 static const char *const comparison_names[COMPARISONS] = {
     [COMPARISON_IDENTICAL] = "identical",
-    [COMPARISON_CAUSED] = "same_until_guilty_step",
     [COMPARISON_DIFFERENT] = "different",
 };
 
@@ -118,13 +126,31 @@ static void put_evidence(struct sim_json_writer *json,
     }
 }
 
+/* Reports up to release 1.3.0 have other evidence, of which the result is kept.
+ */
+static void read_former_evidence(struct finding *finding, const cJSON *item)
+{
+    const cJSON *against = json_member(item, "against");
+    const char *standing = json_text_or_empty(item, "standing");
+    struct finding_in_other *other = &finding->other;
+    if (strcmp(json_text_or_empty(against, "runs"), "same_until_guilty_step") ==
+        0) {
+        finding->example.run.examined.comparison = COMPARISON_DIFFERENT;
+        other->has_risen = true;
+    }
+    other->is_found |= cJSON_IsTrue(json_member(against, "rare_stall"));
+    other->has_risen |= against != NULL && strcmp(standing, "risen") == 0;
+    finding->is_of_whole_runs = finding->may_be_old;
+}
+
 static bool read_evidence(struct finding *finding, const cJSON *item)
 {
     struct examined *examined = &finding->example.run.examined;
     const cJSON *against = json_member(item, "against");
     const cJSON *run = json_member(item, "run");
-    finding->may_be_old = json_member(item, "standing") != NULL;
-    finding->is_allowed = finding->is_allowed && !finding->may_be_old;
+    bool is_judged = json_member(item, "standing") != NULL;
+    finding->may_be_old = is_judged && !finding->is_by_name;
+    finding->is_allowed = finding->is_allowed && !is_judged;
     examined->is_done = !cJSON_IsTrue(json_member(item, "unexamined"));
     for (enum comparison i = COMPARISON_IDENTICAL; i < COMPARISONS; i++) {
         if (strcmp(json_text_or_empty(against, "runs"), comparison_names[i]) ==
@@ -215,6 +241,7 @@ void findings_put(struct sim_json_writer *json, const struct findings *findings,
                   const struct topic_list *topics)
 {
     json_put_if_nonzero(json, "single_node_runs", findings->single_node_runs);
+    sim_json_put_bool(json, "single_failures", true);
     other_build_put(json, &findings->other);
     sim_json_open_list(json, "findings");
     for (size_t i = 0; i < findings->count; i++) {
@@ -225,7 +252,7 @@ void findings_put(struct sim_json_writer *json, const struct findings *findings,
 
 /* Adds the finding even if it is damaged, so that the list frees it. */
 static bool read_finding(struct findings *findings, const cJSON *item,
-                         const struct topic_list *topics)
+                         bool is_former, const struct topic_list *topics)
 {
     struct finding finding = {
         .runs = sim_calloc(topics->count, sizeof *finding.runs),
@@ -245,6 +272,9 @@ static bool read_finding(struct findings *findings, const cJSON *item,
     bool good = field_rows_read(item, finding_fields, &finding) &&
                 finding.id.type != FAILURE_NONE;
     good = read_evidence(&finding, item) && good;
+    if (is_former) {
+        read_former_evidence(&finding, item);
+    }
     example->run.continuation = read_continuation(item);
     /* The example is from the first topic that has the finding. */
     for (uint32_t topic = topics->count; topic-- > 0;) {
@@ -281,10 +311,14 @@ bool findings_read(struct findings *findings, const cJSON *report,
     const cJSON *list = json_member(report, "findings");
     bool good =
         cJSON_IsArray(list) && other_build_read(&findings->other, report);
+    bool is_former = json_member(report, "single_failures") == NULL;
     json_number(json_member(report, "single_node_runs"),
                 &findings->single_node_runs);
     JSON_FOR_EACH (item, list) {
-        good = good && read_finding(findings, item, topics);
+        /* Those of release 1.3.0 only showed the run of another finding. */
+        bool is_witness = json_member(item, "witness") != NULL;
+        good = good &&
+               (is_witness || read_finding(findings, item, is_former, topics));
     }
     findings_sort(findings);
     return good;

@@ -5,7 +5,6 @@
 #include <stdlib.h>
 
 #include "sim/base/text.h"
-#include "tools/command/causes/decision.h"
 #include "tools/command/failure/failure.h"
 
 bool known_apply(struct baseline *baseline, struct findings *findings,
@@ -63,34 +62,57 @@ static void add_other_place(struct sim_text *text,
             : ". If that code was only renamed or moved, update the baseline");
 }
 
+static void add_seeds(struct sim_text *text, const struct finding *finding)
+{
+    const struct paired_runs *own = &finding->other.own;
+    sim_text_add(text, "%" PRIu64 " of %" PRIu64 " seeds %s here, and ",
+                 own->here, own->seeds,
+                 finding->is_by_name ? "break this rule" : "fail in this way");
+    if (own->there == 0) {
+        sim_text_put(text, "none on the other build");
+    } else {
+        sim_text_add(text, "%" PRIu64 " on the other build", own->there);
+    }
+}
+
+static void add_doubt(struct sim_text *text, const struct paired_runs *own)
+{
+    if (own->seeds == 0) {
+        return;
+    }
+    sim_text_add(text,
+                 ". With other seeds, %" PRIu64 " of %" PRIu64 " do so here. ",
+                 own->here, own->seeds);
+    sim_text_put(text, 2 * own->only_here < own->here
+                           ? "It may be old, because other failures end those "
+                             "runs on the other build"
+                           : "It is so rare that it may be old");
+}
+
+/* Appends why a failure that the other build has never shown is new. */
 static void add_why_new(struct sim_text *text, const struct finding *finding)
 {
-    if (finding->example.run.examined.comparison == COMPARISON_CAUSED) {
-        sim_text_put(text, "both builds take the same steps until the guilty "
-                           "one, and the other build gets that right");
+    const struct finding_in_other *other = &finding->other;
+    if (other->has_risen && other->own.here > 0) {
+        add_seeds(text, finding);
     } else if (!identity_is_empty(&finding->nearest)) {
         add_other_place(text, finding);
-    } else if (is_compared(finding)) {
-        sim_text_add(text, "the other build has not failed in this way in %s",
-                     sim_count(finding->other.n_runs, "run").text);
+    } else if (is_compared(finding) && !other->has_risen) {
+        sim_text_add(text, "the other build has not %s in %s",
+                     finding->is_by_name ? "broken this rule"
+                                         : "failed in this way",
+                     sim_count(other->n_runs, "run").text);
+        add_doubt(text, &other->own);
     }
 }
 
 static void add_rise(struct sim_text *text, const struct finding *finding)
 {
     const struct rates_stratum *rates = &finding->rates;
-    const struct paired_runs *own = &finding->other.own;
-    if (decision_has_leapt(own)) {
-        sim_text_add(text,
-                     "with %" PRIu64 " seeds of this scenario, only this build "
-                     "fails so in %s, and only the other in %" PRIu64,
-                     own->seeds, sim_count(own->only_here, "run").text,
-                     own->only_there);
+    if (finding->other.own.here > 0) {
+        add_seeds(text, finding);
     } else if (is_compared(finding)) {
-        sim_text_add(
-            text,
-            "only this build fails so in %s, and only the other in %" PRIu64,
-            sim_count(rates->new_hits, "run").text, rates->old_hits);
+        sim_text_put(text, "it is more frequent here than in the other build");
     } else {
         sim_text_add(text,
                      "it fails %s in %" PRIu64 " of %" PRIu64
@@ -103,17 +125,23 @@ static void add_rise(struct sim_text *text, const struct finding *finding)
         ". That is beyond chance, so some of these runs may have a new defect");
 }
 
+static void add_new_names(struct sim_text *text, const struct finding *finding)
+{
+    if (is_compared(finding) && finding->is_by_name) {
+        add_why_new(text, finding);
+        return;
+    }
+    sim_text_put(text, finding->new_rules.items[0][0] == '/'
+                           ? "its runs miss what was met before, "
+                           : "its runs break a rule that was kept before, ");
+    strvec_enumerate(text, &finding->new_rules);
+}
+
 void known_add_standing(struct sim_text *text, const struct finding *finding)
 {
     struct sim_text reason = {0};
     switch (finding->standing) {
     case STANDING_NONE:
-        if (finding->is_behind_old) {
-            sim_text_put(&reason,
-                         "this rule was kept before, and some runs that break "
-                         "it also fail in a way that is old");
-        }
-        break;
     case STANDING_KNOWN:
     case STANDING_OLD:
         break;
@@ -128,18 +156,10 @@ void known_add_standing(struct sim_text *text, const struct finding *finding)
                      text->size > 0 ? " " : "");
         break;
     case STANDING_NEW:
-        if (decision_has_leapt(&finding->other.own)) {
-            add_rise(&reason, finding);
-        } else {
-            add_why_new(&reason, finding);
-        }
+        add_why_new(&reason, finding);
         break;
     case STANDING_NEW_RULE:
-        sim_text_put(&reason,
-                     finding->new_rules.items[0][0] == '/'
-                         ? "its runs also miss what was met before, "
-                         : "its runs also break a rule that was kept before, ");
-        strvec_enumerate(&reason, &finding->new_rules);
+        add_new_names(&reason, finding);
         break;
     case STANDING_NEW_HARM:
         sim_text_add(
@@ -204,17 +224,6 @@ static bool is_renamed(const struct finding *finding)
            identity_is_alike(&finding->former_identity, &finding->identity);
 }
 
-static void add_excused_misses(struct strvec *missed,
-                               const struct finding *finding)
-{
-    for (size_t i = 0; i < finding->broken_rules.count; i++) {
-        const char *name = finding->broken_rules.items[i];
-        if (finding_is_known(finding) && failure_is_own_miss(name)) {
-            add_once(missed, name);
-        }
-    }
-}
-
 /* Returns whether a hang or a stop was accepted by nothing but its check. */
 static bool has_ambiguous_end(const struct findings *findings)
 {
@@ -234,16 +243,6 @@ static bool has_ambiguous_end(const struct findings *findings)
 static void add_comparison_notes(struct strvec *notes,
                                  const struct findings *findings)
 {
-    for (size_t i = 0; i < findings->other.n_tallies; i++) {
-        const struct other_tally *tally = &findings->other.tallies[i];
-        if (tally->title != NULL && decision_is_gone(findings, tally)) {
-            strvec_add(notes,
-                       "Fixed, as far as was seen: %s. The other build fails "
-                       "so in %s, and this one in none.",
-                       tally->title, sim_count(tally->runs, "run").text);
-        }
-    }
-
     size_t n_skipped = 0;
     for (size_t i = 0; i < findings->count; i++) {
         const struct finding *finding = &findings->items[i];
@@ -272,12 +271,11 @@ struct strvec known_notes(const struct findings *findings)
     struct strvec survived = {0};
     struct strvec renamed = {0};
     struct strvec untraced = {0};
-    struct strvec missed = {0};
     bool has_other_stall = false;
     for (size_t i = 0; i < findings->count; i++) {
         const struct finding *finding = &findings->items[i];
-        for (size_t k = 0; !finding->may_be_old && !finding->is_behind_old &&
-                           k < finding->new_rules.count;
+        for (size_t k = 0;
+             finding->standing == STANDING_NONE && k < finding->new_rules.count;
              k++) {
             add_once(&new_rules, finding->new_rules.items[k]);
         }
@@ -294,14 +292,13 @@ struct strvec known_notes(const struct findings *findings)
             finding->standing == STANDING_OLD &&
             failure_is_stall(&finding->id) &&
             finding->example.run.examined.comparison != COMPARISON_IDENTICAL;
-        add_excused_misses(&missed, finding);
         if (is_renamed(finding)) {
             add_once(&renamed, finding->identity.parts[IDENTITY_FUNCTION]);
         }
     }
     add_list_note(&notes,
                   findings->other.node != NULL
-                      ? "The other build was not seen to break "
+                      ? "The other build could not be checked for "
                       : "The baseline has no run that breaks ",
                   &new_rules, ".");
     if (has_ambiguous_end(findings)) {
@@ -313,7 +310,6 @@ struct strvec known_notes(const struct findings *findings)
         strvec_add(&notes,
                    "An old stall can hide a rare new one of the same kind.");
     }
-    add_list_note(&notes, "Runs with old causes have missed ", &missed, ".");
     add_list_note(&notes, "Runs went on after old violations of ", &survived,
                   ". Those can hide a new one at the same kind of message.");
     add_list_note(

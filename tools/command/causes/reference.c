@@ -4,11 +4,10 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "tools/command/causes/decision.h"
+#include "tools/command/causes/experiment.h"
 #include "tools/command/causes/file_probe.h"
 #include "tools/command/causes/format_1.h"
 #include "tools/command/causes/other_files.h"
-#include "tools/command/causes/witness.h"
 #include "tools/command/cli/option_types.h"
 #include "tools/command/cli/scratch.h"
 #include "tools/command/cli/terminal.h"
@@ -29,17 +28,34 @@ const struct option_row reference_rows[] = {
     {0},
 };
 
-static bool would_fail(const struct reference *reference,
-                       const struct failure *id)
+/* A rule that fails only with --against is new if the other build never breaks
+ * it. A baseline has an entry only for the failure that stands for each run,
+ * and the names of the other rules and misses. Of those rules, one that cannot
+ * fail by itself still does in a run that a known cause ends. */
+static bool is_by_name(const struct reference *reference,
+                       const struct failed_run *run)
 {
-    return !failure_is_allowed(id, reference->allow) &&
-           (reference->rules_fail || test_result_of(id) != TEST_DEVIATES);
+    bool is_harmless =
+        test_result_of(&run->id) == TEST_DEVIATES && !reference->rules_fail;
+    if (reference->examiner.against != NULL) {
+        return is_harmless;
+    }
+    return is_harmless ? run->is_behind_end : run->is_secondary;
+}
+
+static bool may_be_old(const struct reference *reference,
+                       const struct failed_run *run)
+{
+    return !failure_is_allowed(&run->id, reference->allow) &&
+           (reference->rules_fail ||
+            test_result_of(&run->id) != TEST_DEVIATES) &&
+           !is_by_name(reference, run);
 }
 
 static bool wants_examination(const struct examiner *self,
                               const struct failed_run *failure)
 {
-    return would_fail((const struct reference *)self, &failure->id);
+    return may_be_old((const struct reference *)self, failure);
 }
 
 bool reference_open(struct reference *reference, const char *command,
@@ -171,36 +187,11 @@ void reference_prepare(const struct reference *reference,
         item->examiner = &reference->examiner;
         item->request.identify = true;
         item->request.keep_going = true;
+        item->request.excuses_deaths = true;
         item->request.by_message =
             baseline->updates || !format_1_lacks_later_breaches(baseline);
         item->request.failures = NULL; /* Old ones are not saved. */
     }
-}
-
-static struct logged_runs *log_seed(struct reference *reference,
-                                    const struct plan_item *item, uint64_t seed,
-                                    bool is_repeated)
-{
-    for (size_t i = reference->n_logged; i-- > 0;) {
-        struct plan_item *earlier = &reference->log[i].item;
-        if (strcmp(earlier->path, item->path) != 0 ||
-            earlier->request.double_check != item->request.double_check) {
-            continue;
-        }
-        if (seed > 0 && earlier->request.seeds.range.last == seed - 1 &&
-            reference->log[i].is_repeated == is_repeated) {
-            earlier->request.seeds.range.last = seed;
-            return &reference->log[i];
-        }
-        break;
-    }
-
-    struct logged_runs runs = {.item = *item, .is_repeated = is_repeated};
-    runs.item.path = sim_strdup(item->path);
-    runs.item.request.seeds.range = (struct seeds){seed, seed};
-    SIM_PUSH(reference->log, reference->n_logged, reference->log_capacity,
-             runs);
-    return &reference->log[reference->n_logged - 1];
 }
 
 void reference_note_run(struct reference *reference, struct findings *findings,
@@ -210,59 +201,38 @@ void reference_note_run(struct reference *reference, struct findings *findings,
     if (outcome->nodes == 1 && !outcome_ends_early(outcome)) {
         findings->single_node_runs++;
     }
-    if (reference->examiner.against == NULL) {
-        return;
-    }
-
-    struct logged_runs *runs =
-        log_seed(reference, item, outcome->seed, outcome->other != NULL);
-    const struct failed_run *run;
-    for (size_t i = 0; (run = outcome_failure_at(outcome, i)) != NULL; i++) {
-        const struct signatures all = identity_all_signatures(run);
-        for (size_t k = 0; k < all.count; k++) {
-            const struct logged_failure failure = {outcome->seed, all.items[k],
-                                                   failed_run_ends_early(run)};
-            SIM_PUSH(runs->failures, runs->n_failures, runs->capacity, failure);
-        }
+    if (reference->first_run.path == NULL) {
+        reference->first_run = *item;
+        reference->first_run.path = sim_strdup(item->path);
+        reference->first_run.request.seeds.range =
+            (struct seeds){outcome->seed, outcome->seed};
     }
     if (outcome->other != NULL) {
-        reference__take_same_run(reference, runs, outcome->other,
-                                 &findings->other);
+        findings->other.runs++;
+        other_build_note(&findings->other, outcome->other);
     }
-}
-
-/* A waived rule does not make a run new, unless that run has done harm. */
-static void drop_waived_rules(const struct reference *reference,
-                              struct finding *finding)
-{
-    struct strvec kept = {0};
-    for (size_t i = 0; i < finding->broken_rules.count; i++) {
-        const char *rule = finding->broken_rules.items[i];
-        if (finding->result != TEST_DEVIATES ||
-            !strvec_has(reference->allow, rule)) {
-            strvec_add(&kept, "%s", rule);
-        }
-    }
-    strvec_free(&finding->broken_rules);
-    finding->broken_rules = kept;
 }
 
 void reference_describe(const struct reference *reference,
+                        const struct findings *findings,
                         struct finding *finding, bool is_attack)
 {
-    const struct failed_run *run = &finding->example.run;
+    struct failed_run *run = &finding->example.run;
     if (!reference_is_given(reference) || finding->is_allowed) {
         return;
     }
-    finding_note_broken_rules(finding);
-    drop_waived_rules(reference, finding);
-
-    finding->may_be_old = would_fail(reference, &finding->id);
+    finding->broken_rules = failed_run_names(run);
+    finding->is_by_name = is_by_name(reference, run);
+    finding->may_be_old = may_be_old(reference, run);
     if (finding->may_be_old) {
         finding->former_identity =
             baseline_former_identity(&reference->baseline, finding);
     }
-    if (finding->may_be_old && run->examined.comparison != COMPARISON_NONE) {
+    if (finding->is_by_name && reference->examiner.against != NULL) {
+        run->examined = (struct examined){.is_done = true,
+                                          .comparison = COMPARISON_DIFFERENT};
+    }
+    if (run->examined.comparison != COMPARISON_NONE) {
         finding->other.signature = identity_signature(run);
         finding->other.is_alike = run->examined.is_alike;
         finding->other.is_found = run->examined.is_alike;
@@ -270,6 +240,7 @@ void reference_describe(const struct reference *reference,
          */
         finding->other.runs_only_here =
             run->examined.is_only_here && !is_attack;
+        finding->other.sample = experiment_sample(findings, finding);
     }
 }
 
@@ -305,7 +276,7 @@ static bool store_run(const struct tracer *tracer, struct finding *finding)
 static bool check_files(const struct reference *reference,
                         const struct tracer *tracer)
 {
-    const struct plan_item *first = &reference->log[0].item;
+    const struct plan_item *first = &reference->first_run;
     struct loaded_build here = {.node = run_request_node(tracer->request)};
     struct loaded_build other = {.node = reference->examiner.against};
     bool good =
@@ -321,16 +292,16 @@ static bool check_files(const struct reference *reference,
 
 static void withdraw_comparisons(struct findings *findings)
 {
+    strvec_free(&findings->other.broken_rules);
     for (size_t i = 0; i < findings->count; i++) {
         findings->items[i].example.run.examined =
             (struct examined){.is_done = false};
     }
 }
 
-static bool gather_evidence(struct reference *reference,
-                            const struct tracer *tracer,
-                            struct findings *findings,
-                            const struct topic_list *topics)
+bool reference_finish(struct reference *reference, const struct tracer *tracer,
+                      struct findings *findings,
+                      const struct topic_list *topics)
 {
     if (reference->examiner.against != NULL) {
         /* Without a finding, the other build has excused nothing. */
@@ -341,7 +312,7 @@ static bool gather_evidence(struct reference *reference,
                 return false;
             }
         }
-        return reference__search_other(reference, tracer, findings, topics);
+        return experiment_decide(reference, tracer, findings, topics);
     }
     bool good = true;
     for (size_t i = 0; i < findings->count && good; i++) {
@@ -350,30 +321,8 @@ static bool gather_evidence(struct reference *reference,
     return good;
 }
 
-bool reference_finish(struct reference *reference, const struct tracer *tracer,
-                      struct findings *findings,
-                      const struct topic_list *topics)
-{
-    if (!gather_evidence(reference, tracer, findings, topics)) {
-        return false;
-    }
-    const struct criteria criteria = {.baseline = &reference->baseline,
-                                      .rules_fail = reference->rules_fail,
-                                      .accepts_all =
-                                          reference->baseline.updates};
-    for (size_t i = 0; i < findings->count; i++) {
-        decision_judge(findings, &findings->items[i], &criteria);
-    }
-    witness_add_missing(tracer, findings);
-    return true;
-}
-
 void reference_clear(struct reference *reference)
 {
-    for (size_t i = 0; i < reference->n_logged; i++) {
-        free((char *)reference->log[i].item.path);
-        free(reference->log[i].failures);
-    }
-    free(reference->log);
+    free((char *)reference->first_run.path);
     baseline_clear(&reference->baseline);
 }

@@ -17,19 +17,6 @@
 #include "tools/command/jobs/outcome.h"
 #include "tools/command/jobs/plan.h"
 
-struct logged_failure {
-    uint64_t seed, signature;
-    bool ends_run;
-};
-
-/* Consecutive seeds of one scenario, for the other build to repeat. */
-struct logged_runs {
-    struct plan_item item;           /* It owns its path. */
-    struct logged_failure *failures; /* Ordered by seed. */
-    size_t n_failures, capacity;
-    bool is_repeated; /* The other build has made them. */
-};
-
 /* All zero means that there is none. */
 struct reference {
     struct examiner examiner; /* It has the value of --against. */
@@ -37,9 +24,8 @@ struct reference {
     const struct strvec *allow; /* The values of --allow. */
     bool rules_fail;            /* Whether a harmless breach fails. */
     bool is_shard;
-    bool has_checked_files; /* Which files the other build loads. */
-    struct logged_runs *log;
-    size_t n_logged, log_capacity;
+    bool has_checked_files;     /* Which files the other build loads. */
+    struct plan_item first_run; /* For that check; it owns its path. */
 };
 
 /* The option --against. A command also has baseline_rows for `baseline`. */
@@ -70,26 +56,16 @@ void reference_note_run(struct reference *reference, struct findings *findings,
 
 /* Gives the finding of a single run what its judgement needs. */
 void reference_describe(const struct reference *reference,
+                        const struct findings *findings,
                         struct finding *finding, bool is_attack);
 
 /* Call it after the search. It looks for the findings in the other build, or
- * gives them what an entry of a baseline needs. It then adds witnesses. It may
+ * gives them what an entry of a baseline needs. It may
  * be called again after more runs. Returns false after printing an error. */
 bool reference_finish(struct reference *reference, const struct tracer *tracer,
                       struct findings *findings,
                       const struct topic_list *topics);
 
 void reference_clear(struct reference *reference);
-
-/* These are the parts for another build (other_search.c). The first takes its
- * outcome of one of these `runs`. */
-void reference__take_same_run(const struct reference *reference,
-                              const struct logged_runs *runs,
-                              const struct outcome *outcome,
-                              struct other_build *other);
-bool reference__search_other(struct reference *reference,
-                             const struct tracer *tracer,
-                             struct findings *findings,
-                             const struct topic_list *topics);
 
 #endif

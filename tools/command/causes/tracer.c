@@ -1,6 +1,5 @@
 #include "tools/command/causes/tracer.h"
 
-#include <cjson/cJSON.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -9,7 +8,6 @@
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "sim/scenario/expand.h"
-#include "tools/command/cli/json_tree.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/failure/guilty_place.h"
@@ -40,7 +38,7 @@ static struct plan_item item_of(const struct tracer *tracer,
     uint64_t seed = example->run.seed;
     item.request.seeds =
         (struct option_seeds){.given = true, .range = {seed, seed}};
-    item.request.continuation = example->run.continuation;
+    failed_run_aim(&example->run, &item.request);
     item.request.keep_going = false;
     item.request.identify = false;
     item.request.failures = folder;
@@ -71,14 +69,14 @@ static void take_rerun(struct plan *self, const struct plan_batch *batch,
     (void)driver;
     const struct reruns *reruns = (struct reruns *)self;
     struct failed_run *run = &reruns->examples[batch->item]->run;
-    const struct failed_run *again =
-        batch->n_outcomes > 0 ? batch->outcomes[0].failure : NULL;
-    if (again == NULL) {
+    if (batch->n_outcomes == 0 || batch->outcomes->failure == NULL) {
         return;
     }
+    const struct failed_run *same = outcome_find(batch->outcomes, &run->id);
+    const struct failed_run *again =
+        same != NULL ? same : batch->outcomes->failure;
     failed_run_set(&run->last_steps, sim_strdup(again->last_steps));
-    if (reruns->items[batch->item].request.diagnose &&
-        failure_equal(&again->id, &run->id)) {
+    if (reruns->items[batch->item].request.diagnose && same != NULL) {
         failed_run_set(&run->diagnosis, sim_strdup(again->diagnosis));
     } else if (run->id.type == FAILURE_DIED) {
         struct diagnosis watched = failed_run_diagnosis(again);
@@ -145,6 +143,7 @@ char *tracer_scenario_of(const struct tracer *tracer,
     struct plan_item item = item_of(tracer, example, NULL);
     size_t size = 0;
     item.request.continuation = continuation;
+    item.request.only_rule = NULL;
     char *text = run_request_check(&item.request, item.path)
                      ? run_request_read(&item.request, item.path, &size)
                      : NULL;
@@ -189,29 +188,6 @@ struct plan_item tracer_item_of_example(const struct tracer *tracer,
         return (struct plan_item){.path = NULL};
     }
     struct plan_item item = tracer_item_of_text(tracer, text, seeds);
-    free(text);
-    return item;
-}
-
-struct plan_item tracer_item_until_rule(const struct tracer *tracer,
-                                        const struct finding_example *example,
-                                        const char *rule, struct seeds seeds)
-{
-    char *whole =
-        tracer_scenario_of(tracer, example, example->run.continuation);
-    cJSON *tree = whole != NULL ? cJSON_Parse(whole) : NULL;
-    free(whole);
-    if (tree == NULL) {
-        return (struct plan_item){.path = NULL};
-    }
-    cJSON_DeleteItemFromObject(tree, "only_rule");
-    cJSON_AddStringToObject(tree, "only_rule", rule);
-    char *text = json_print(tree);
-    cJSON_Delete(tree);
-
-    struct plan_item item =
-        tracer_item_of_file(tracer, scratch_write(tracer->scratch, rule, text));
-    item.request.seeds = (struct option_seeds){.given = true, .range = seeds};
     free(text);
     return item;
 }
@@ -324,6 +300,12 @@ static bool is_too_long(const struct tracer *tracer,
                : run->steps > tracer->max_steps;
 }
 
+/* A worker would save the other failure that stands for its run. */
+static bool is_later_miss(const struct finding *finding)
+{
+    return finding->example.run.is_secondary && finding->id.rule[0] == '\0';
+}
+
 bool tracer_save(const struct tracer *tracer, struct finding *const *findings,
                  size_t count, const char *folder)
 {
@@ -332,7 +314,7 @@ bool tracer_save(const struct tracer *tracer, struct finding *const *findings,
         struct finding *finding = findings[i];
         if (failure_is_hung_program(&finding->id)) {
             repeat_hang(tracer, finding, folder);
-        } else if (!failure_is_hang(&finding->id) &&
+        } else if (!failure_is_hang(&finding->id) && !is_later_miss(finding) &&
                    !is_too_long(tracer, finding, i == 0)) {
             add_rerun(&reruns, &finding->example, folder,
                       needs_diagnosis(tracer, finding));

@@ -59,12 +59,6 @@ struct plan_item tracer_item_of_example(const struct tracer *tracer,
                                         const struct finding_example *example,
                                         struct seeds seeds);
 
-/* Does the same, but each run ends where it first breaks this rule, and checks
- * no other rule. */
-struct plan_item tracer_item_until_rule(const struct tracer *tracer,
-                                        const struct finding_example *example,
-                                        const char *rule, struct seeds seeds);
-
 /* Returns the seeds per batch for a search that may stop after any batch. */
 uint32_t tracer_batch_size(const struct sim_node_type *type);
 

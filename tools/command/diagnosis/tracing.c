@@ -9,6 +9,7 @@
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/diagnosis/internal.h"
 #include "tools/command/program/program.h"
+#include "tools/command/runner/runner.h"
 
 /* The replay looks for an interruption after this many steps. */
 #define SLICE_STEPS 256u
@@ -167,7 +168,7 @@ bool tracing_repeat(const struct sim_scenario *scenario,
     const struct sim_result *second = sim_simulation_result(*simulation);
     bool is_same = second->verdict == first->verdict &&
                    second->steps == first->steps && second->hash == first->hash;
-    sim_simulation_free(*simulation);
+    runner_free(*simulation);
     *simulation = NULL;
     return is_same;
 }

@@ -29,6 +29,7 @@
 #include "tools/command/load/server_copy.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
+#include "tools/command/runner/runner.h"
 
 /* Longer decisions are left out. Those of a million steps take about 70 MiB. */
 #define MAX_DECISIONS_BYTES ((size_t)128 << 20)
@@ -330,7 +331,7 @@ static struct root_cause record_rerun(const struct sim_scenario *scenario,
     *result = *sim_simulation_result(simulation);
     struct root_cause root_cause =
         rerun.explain ? root_cause_find(simulation) : (struct root_cause){0};
-    sim_simulation_free(simulation);
+    runner_free(simulation);
     return root_cause;
 }
 

@@ -8,6 +8,7 @@
 #include "sim/base/hash.h"
 #include "sim/base/json_write.h"
 #include "sim/base/memory.h"
+#include "sim/rules/rules.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/failure/artifact.h"
 
@@ -35,35 +36,37 @@ struct failed_run failed_run_new(void)
     return failed_run_copy(&(struct failed_run){.seed = 0});
 }
 
-struct strvec failed_run_breaches(const struct failed_run *run)
+struct strvec failed_run_names(const struct failed_run *run)
 {
     struct strvec names = {0};
+    if (run->id.type == FAILURE_EXPECTATION) {
+        strvec_add(&names, "%s",
+                   run->id.rule[0] != '\0' ? run->id.rule : run->missed);
+        return names;
+    }
     for (uint32_t i = 0; i < run->n_rule_violations; i++) {
         strvec_add(&names, "%s", run->rule_violations[i].rule);
-    }
-    for (const char *at = run->missed; *at != '\0'; at = strchr(at, ' ') + 1) {
-        strvec_add(&names, "%.*s", (int)strcspn(at, " "), at);
     }
     strvec_sort(&names);
     return names;
 }
 
-bool failed_run_shares_misses(const struct failed_run *judged,
-                              const struct failed_run *other)
+bool failed_run_breaks(const struct failed_run *run, const char *rule)
 {
-    if (judged->id.type != FAILURE_EXPECTATION || judged->id.rule[0] != '\0') {
-        return false;
+    for (uint32_t i = 0; i < run->n_rule_violations; i++) {
+        if (strcmp(run->rule_violations[i].rule, rule) == 0) {
+            return true;
+        }
     }
-    struct strvec here = failed_run_breaches(judged);
-    struct strvec there = failed_run_breaches(other);
-    size_t n_shared = 0;
-    for (size_t i = 0; i < here.count; i++) {
-        n_shared += failure_is_own_miss(here.items[i]) &&
-                    strvec_has(&there, here.items[i]);
-    }
-    strvec_free(&here);
-    strvec_free(&there);
-    return n_shared > 0 && n_shared == judged->id.n_unmet;
+    return strcmp(run->id.rule, rule) == 0;
+}
+
+void failed_run_aim(const struct failed_run *run, struct run_request *request)
+{
+    const struct sim_rule *rule =
+        run->is_secondary ? sim_rule_named(run->id.rule) : NULL;
+    request->continuation = run->continuation;
+    request->only_rule = rule != NULL ? rule->name : NULL;
 }
 
 struct failed_run failed_run_copy(const struct failed_run *run)
@@ -130,7 +133,8 @@ uint64_t failed_run_fingerprint(const struct failed_run *run)
 
 bool failed_run_ends_early(const struct failed_run *run)
 {
-    return !run->is_survived && run->id.type != FAILURE_EXPECTATION;
+    return !run->is_survived && !run->is_behind_end &&
+           run->id.type != FAILURE_EXPECTATION;
 }
 
 void failed_run_join(struct failed_run *run, const struct failed_run *other)

@@ -23,10 +23,7 @@ struct rule_violation {
 enum comparison {
     COMPARISON_NONE,      /* It was not made there. */
     COMPARISON_IDENTICAL, /* It takes the same steps, up to the same failure. */
-    COMPARISON_CAUSED,    /* It takes the same steps, and gets the guilty one
-                             right. */
-    COMPARISON_DIFFERENT, /* The runs part earlier, so chance may have decided.
-                           */
+    COMPARISON_DIFFERENT, /* The runs part, so chance may have decided. */
     COMPARISONS,
 };
 
@@ -39,7 +36,6 @@ struct examined {
     bool is_alike;     /* It failed with the same identity, as far as that was
                         * sought.
                         */
-    bool is_breach_shared; /* It broke the blamed rule in the same step. */
 };
 
 /* The texts are owned. All but `saved_path` are "" if they are not known. */
@@ -55,12 +51,17 @@ struct failed_run {
     struct sim_continuation continuation; /* What it went on after before. */
     bool is_survived;     /* The run went on after this failure too. */
     uint32_t survived_at; /* The bit of its kind of message, or 0 for all. */
+    /* It is a miss or a broken rule, and another failure stands for its run. */
+    bool is_secondary;
+    /* Another failure stands for its run, and counts as the one that ended it.
+     */
+    bool is_behind_end;
     struct examined examined;
     char *problem;       /* One line: "... was violated in step 8". */
     char *headline;      /* Short title of a violation. */
     char *detail;        /* A violation, a difference or a stack in full. */
     char *unmet;         /* Message of the last unmet expectation. */
-    char *missed;        /* Each failure_is_own_miss() pointer, and a space. */
+    char *missed;        /* JSON pointer of its one missed expectation. */
     char *last_steps;    /* Lines of the trace before a death. */
     char *diagnosis;     /* That of a death or of --identify, as JSON. */
     char *repro_command; /* Command that reproduces the run. */
@@ -70,14 +71,16 @@ struct failed_run {
 /* Returns a summary in which nothing is known. */
 struct failed_run failed_run_new(void);
 
-/* Returns, sorted, the names of the rules that it has broken and the JSON
- * pointers of the expectations that it has missed. The caller frees them. */
-struct strvec failed_run_breaches(const struct failed_run *run);
+/* Returns the name of its broken rule, or the JSON pointer of its missed
+ * expectation. For any other failure, these are the names of all rules that its
+ * run has broken, sorted. The caller frees them. */
+struct strvec failed_run_names(const struct failed_run *run);
 
-/* Returns whether `judged` has only missed expectations, and `other` has missed
- * all of those. */
-bool failed_run_shares_misses(const struct failed_run *judged,
-                              const struct failed_run *other);
+/* Returns whether its run has broken this rule, with or without harm. */
+bool failed_run_breaks(const struct failed_run *run, const char *rule);
+
+/* Changes the request for its run, so that this failure is the one reported. */
+void failed_run_aim(const struct failed_run *run, struct run_request *request);
 
 /* Returns a copy without `saved_path`. */
 struct failed_run failed_run_copy(const struct failed_run *run);

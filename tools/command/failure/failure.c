@@ -4,8 +4,6 @@
 
 #include "sim/base/remarks.h"
 #include "sim/check/checker.h"
-#include "sim/expect/listing.h"
-#include "sim/rules/rules.h"
 #include "tools/command/program/program.h"
 #include "tools/crashes/error_line.h"
 
@@ -174,14 +172,8 @@ const char *failure_check_name(const struct failure *failure)
     return failure->check[0] != '\0' ? failure->check : failure_name(failure);
 }
 
-bool failure_is_own_miss(const char *pointer)
-{
-    return sim_is_expectation(pointer) &&
-           strcmp(pointer, "/expect/violation") != 0 &&
-           strcmp(pointer, "/expect/keeps_rules") != 0;
-}
-
-static bool is_named(const struct failure *failure, const struct strvec *names)
+bool failure_is_allowed(const struct failure *failure,
+                        const struct strvec *names)
 {
     if (failure->type == FAILURE_EXPECTATION) {
         return strvec_has(names, failure_name(failure));
@@ -193,49 +185,6 @@ static bool is_named(const struct failure *failure, const struct strvec *names)
                                            strvec_has(names, "contract"))) ||
            (failure->is_crash && strvec_has(names, PROGRAM_CRASHED)) ||
            strvec_has(names, failure->what);
-}
-
-/* Returns whether the run has also missed an expectation of its scenario. */
-static bool has_separate_miss(const struct failure *failure)
-{
-    if (failure->type == FAILURE_EXPECTATION && failure->rule[0] != '\0') {
-        return failure->n_unmet != 1 ||
-               failure->unmet[0].demand != DEMAND_RULES;
-    }
-    /* To waive a stall is to accept that nothing happens in time. */
-    return failure->follows_miss && !failure_is_stall(failure);
-}
-
-const char *failure_missing_waiver(const struct failure *failure,
-                                   const struct strvec *names)
-{
-    if (!is_named(failure, names)) {
-        return NULL;
-    }
-    for (uint32_t i = 0; i < failure->n_broken_rules; i++) {
-        if (!strvec_has(names, failure->broken_rules[i])) {
-            return failure->broken_rules[i];
-        }
-    }
-    return has_separate_miss(failure) && !strvec_has(names, "expectation")
-               ? "expectation"
-               : NULL;
-}
-
-bool failure_is_allowed(const struct failure *failure,
-                        const struct strvec *names)
-{
-    return is_named(failure, names) &&
-           failure_missing_waiver(failure, names) == NULL;
-}
-
-void failure_add_broken_rule(struct failure *failure, const char *name)
-{
-    const struct sim_rule *rule = sim_rule_named(name);
-    if (failure->type == FAILURE_EXPECTATION && rule != NULL &&
-        failure->n_broken_rules < SIM_MAX_BREACHES) {
-        failure->broken_rules[failure->n_broken_rules++] = rule->name;
-    }
 }
 
 void failure_remark_allowed(const struct failure *failure,

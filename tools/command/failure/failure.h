@@ -97,21 +97,18 @@ struct failure {
     char site[FAILURE_SITE_SIZE]; /* Where an adapter died, or "". */
     bool is_crash;                /* The node is a program, and has crashed. */
     bool may_be_any_crash;        /* From an old file; equals every crash. */
-    bool follows_miss; /* It is a violation after a missed expectation. */
     struct failure_expectation unmet[SIM_MAX_UNMET]; /* Missed expectations. */
     uint32_t n_unmet; /* 0 for other types, or if they are unknown. */
-    /* `rule` and the later ones of the same run. Files do not store them. */
-    const char *broken_rules[SIM_MAX_BREACHES];
-    uint32_t n_broken_rules;
 };
-
-/* Returns whether the unmet expectation at this JSON pointer is a failure of
- * its own, and not just another name for a violation or a broken rule. */
-bool failure_is_own_miss(const char *pointer);
 
 enum failure_type failure_type_of(const struct sim_result *result);
 
-/* Describes a run that has ended. An interrupted run is not a failure. With
+/* Describes one missed expectation. `rule` names the rule of "keeps_rules". */
+void failure_of_miss(struct failure *failure, const char *pointer,
+                     const char *rule);
+
+/* Describes a run that has ended, by the one failure that stands for it. All of
+ * them are in failures.h. An interrupted run is not a failure. With
  * `differs`, a repetition was different, which gives FAILURE_NOT_REPEATABLE. */
 void failure_of(struct failure *failure, const struct sim_result *result,
                 bool differs);
@@ -159,24 +156,9 @@ const char *failure_check_name(const struct failure *failure);
 /* Returns that name without the line number of a program's crash. */
 const char *failure_lasting_check(const struct failure *failure);
 
-/* Returns whether its check, its rule or its `what` is among these names, and
- * no further waiver is missing. */
+/* Returns whether its check, its rule or its `what` is among these names. */
 bool failure_is_allowed(const struct failure *failure,
                         const struct strvec *names);
-
-/* If `names` waives the failure but not all else that its run has failed, this
- * returns the name of a later broken rule, or "expectation". Otherwise NULL. */
-const char *failure_missing_waiver(const struct failure *failure,
-                                   const struct strvec *names);
-
-/* The format of a sentence about that name. */
-#define FAILURE_PARTLY_WAIVED                                                  \
-    "That is waived, but the run also fails the check %s, which is not."
-
-/* Notes that the run has broken this rule. Only FAILURE_EXPECTATION keeps it,
- * because the waiver of a violation covers the rules that may have caused it.
- */
-void failure_add_broken_rule(struct failure *failure, const char *name);
 
 /* Adds to `remarks`, a run's notes, that --allow has waived this failure. */
 void failure_remark_allowed(const struct failure *failure,
@@ -204,9 +186,6 @@ failure_pointer(const struct failure_expectation *expectation);
 
 /* Updates the failure after item `from` of /expect/during has moved to `to`. */
 void failure_move_window(struct failure *failure, uint32_t from, uint32_t to);
-
-/* Keeps only the missed expectations whose indexes are bits of `mask`. */
-void failure_keep_misses(struct failure *failure, uint32_t mask);
 
 /* Returns the exit code that `raftsim run` has for such a failure. */
 enum exit_code failure_exit_code(enum failure_type type);

@@ -125,18 +125,6 @@ static void write_pointers(struct failure *failure)
     }
 }
 
-void failure_keep_misses(struct failure *failure, uint32_t mask)
-{
-    uint32_t n_kept = 0;
-    for (uint32_t i = 0; i < failure->n_unmet; i++) {
-        if ((mask >> i & 1) != 0) {
-            failure->unmet[n_kept++] = failure->unmet[i];
-        }
-    }
-    failure->n_unmet = n_kept;
-    write_pointers(failure);
-}
-
 void failure_move_window(struct failure *failure, uint32_t from, uint32_t to)
 {
     for (uint32_t i = 0; i < failure->n_unmet; i++) {
@@ -174,12 +162,6 @@ void failure_of(struct failure *failure, const struct sim_result *result,
     } else {
         init_failure(failure, type, type_names[type], "", "");
     }
-    for (uint32_t i = 0; type == FAILURE_VIOLATION && i < result->n_unmet;
-         i++) {
-        failure->follows_miss |=
-            failure_is_own_miss(result->unmet[i].pointer) &&
-            result->unmet_kinds[i] != SIM_UNMET_CUT_SHORT;
-    }
     if (type == FAILURE_EXPECTATION) {
         for (; failure->n_unmet < result->n_unmet; failure->n_unmet++) {
             failure->unmet[failure->n_unmet] =
@@ -189,9 +171,16 @@ void failure_of(struct failure *failure, const struct sim_result *result,
         snprintf(failure->rule, sizeof failure->rule, "%s",
                  result->rule != NULL ? result->rule : "");
     }
-    for (uint32_t i = 0; i < result->n_breaches; i++) {
-        failure_add_broken_rule(failure, result->breaches[i].rule);
-    }
+}
+
+void failure_of_miss(struct failure *failure, const char *pointer,
+                     const char *rule)
+{
+    init_failure(failure, FAILURE_EXPECTATION, type_names[FAILURE_EXPECTATION],
+                 "", "");
+    failure->unmet[failure->n_unmet++] = read_pointer(pointer);
+    write_pointers(failure);
+    snprintf(failure->rule, sizeof failure->rule, "%s", rule);
 }
 
 void failure_of_death(struct failure *failure, const struct child_end *end)

@@ -271,10 +271,6 @@ struct identity identity_of(const struct failed_run *run)
     } else {
         identify_violation(&identity, run, &diagnosis);
     }
-    /* A broken rule does not stand for other expectations that were missed. */
-    if (id->n_unmet > 1) {
-        identity_set(&identity, IDENTITY_CHECK, id->kind);
-    }
     diagnosis_clear(&diagnosis);
     return identity;
 }
@@ -320,60 +316,6 @@ uint64_t identity_signature(const struct failed_run *run)
             &hash, sim_hash_of(identity.parts[i], strlen(identity.parts[i])));
     }
     return sim_hash_value(&hash) | 1;
-}
-
-static bool is_among(const struct signatures *all, uint64_t signature)
-{
-    for (size_t i = 0; i < all->count; i++) {
-        if (all->items[i] == signature) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static void add_signature(struct signatures *all, const struct failed_run *run)
-{
-    uint64_t signature = identity_signature(run);
-    if (!is_among(all, signature)) {
-        assert(all->count < sizeof all->items / sizeof *all->items);
-        all->items[all->count++] = signature;
-    }
-}
-
-/* Adds the signatures that the run could have with only some of its misses. If
- * the rules are among those, any rule that it breaks could be the first. */
-static void add_part(struct signatures *all, const struct failed_run *run,
-                     uint32_t misses)
-{
-    struct failed_run part = *run;
-    failure_keep_misses(&part.id, misses);
-    if (part.id.unmet[part.id.n_unmet - 1].demand != DEMAND_RULES) {
-        part.id.rule[0] = '\0';
-        add_signature(all, &part);
-        return;
-    }
-    for (uint32_t i = 0; i < run->n_rule_violations; i++) {
-        memcpy(part.id.rule, run->rule_violations[i].rule, sizeof part.id.rule);
-        add_signature(all, &part);
-    }
-}
-
-struct signatures identity_all_signatures(const struct failed_run *run)
-{
-    struct signatures all = {{identity_signature(run)}, 1};
-    uint32_t whole = (UINT32_C(1) << run->id.n_unmet) - 1;
-    for (uint32_t misses = 1;
-         misses <= whole && misses < IDENTITY_SETS_OF_MISSES; misses++) {
-        add_part(&all, run, misses);
-    }
-    return all;
-}
-
-bool identity_has_signature(const struct failed_run *run, uint64_t signature)
-{
-    const struct signatures all = identity_all_signatures(run);
-    return is_among(&all, signature);
 }
 
 char *identity_guilty_statement(const struct failed_run *run)

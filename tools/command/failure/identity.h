@@ -79,23 +79,6 @@ bool identity_needs_trace(const struct failed_run *run, bool is_program);
  * is not 0. */
 uint64_t identity_signature(const struct failed_run *run);
 
-/* Any choice among the first four missed expectations, and the whole. */
-#define IDENTITY_SETS_OF_MISSES 16u
-
-/* Each set of misses has at most one signature for each broken rule. */
-struct signatures {
-    uint64_t items[IDENTITY_SETS_OF_MISSES * SIM_MAX_BREACHES];
-    size_t count;
-};
-
-/* Returns the run's own signature first. A run that has only missed several
- * expectations, or broken several rules, also counts as one that has done a
- * part of that. */
-struct signatures identity_all_signatures(const struct failed_run *run);
-
-/* Returns whether the signature is one of those. */
-bool identity_has_signature(const struct failed_run *run, uint64_t signature);
-
 /* Returns the source of the run's guilty statement in the form of an identity's
  * part, to be freed. It is "" if that is not known. */
 char *identity_guilty_statement(const struct failed_run *run);

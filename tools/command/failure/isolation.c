@@ -219,6 +219,14 @@ bool isolation_run(struct isolated_work *work, enum exit_code *code,
     *death = (struct death){.is_of_adapter = false};
     struct child_end end =
         has_threads ? run_in_thread(&task, death) : run_in_child(&task, death);
+    if (death->hides_failure && work->needs_failure &&
+        (work->repeats == NULL || work->repeats->type != FAILURE_DIED)) {
+        death_clear(death);
+        *death = (struct death){.is_of_adapter = false};
+        runner_keep_failed_nodes();
+        end = has_threads ? run_in_thread(&task, death)
+                          : run_in_child(&task, death);
+    }
 
     /* Within a node's call, that signal is from a pipe of the node's. */
     if (end.code != SIGPIPE || death->at.node == SIM_NONE) {

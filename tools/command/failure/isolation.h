@@ -12,6 +12,9 @@ struct isolated_work {
     /* The saved failure that it repeats, or NULL. A hang gets a worker's
      * limits, so that it fails as it did there. */
     const struct failure *repeats;
+    /* It is about the failure of a run. So it is done again, without destroying
+     * the nodes, if a crash in destroy() has hidden that failure. */
+    bool needs_failure;
 };
 
 /* Returns whether runs need a child process. Those of a Raft in a shared object

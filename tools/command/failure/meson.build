@@ -7,6 +7,7 @@ command_sources += files(
   'failed_run.c',
   'failure.c',
   'failure_text.c',
+  'failures.c',
   'guilty_place.c',
   'identity.c',
   'inevitability.c',

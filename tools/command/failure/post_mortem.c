@@ -59,6 +59,7 @@ struct death death_read(const struct child_end *end)
     if (end->record == NULL) {
         return death;
     }
+    death.hides_failure = is_by_node(end) && end->record->has_failed_run != 0;
     if (!is_by_node(end)) {
         death.was_stepping =
             end->record->thread != 0 && failure_is_hang(&death.failure);

@@ -21,6 +21,7 @@ struct death {
     /* It was killed for its time, while an adapter went from step to step. */
     bool was_stepping;
     bool is_of_raftsim; /* It crashed while no node's code ran. */
+    bool hides_failure; /* The run had ended with a failure, as in destroy(). */
 
     /* The rest is zero unless the process was in a run of an adapter. */
     bool is_of_adapter;

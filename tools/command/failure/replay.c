@@ -8,6 +8,7 @@
 #include "sim/check/checker.h"
 #include "sim/check/checks.h"
 #include "tools/command/cli/progress_bar.h"
+#include "tools/command/failure/failures.h"
 #include "tools/command/failure/isolation.h"
 #include "tools/command/failure/machine.h"
 #include "tools/command/failure/timeouts.h"
@@ -152,6 +153,21 @@ static struct runner_patience patience_for(const struct artifact *artifact,
                                     FLOOD_FACTOR * (steps_per_ms + 1)};
 }
 
+/* The saved failure is not gone if another one now stands for its run. */
+static void prefer_saved_failure(const struct artifact *artifact,
+                                 const struct runner_outcome *outcome,
+                                 struct replay *replay)
+{
+    struct failures all = {.count = 0};
+    failures_add_run(&all, outcome, replay->differs, NULL);
+    for (size_t i = 0; i < all.count; i++) {
+        if (replay_end_of(&all.items[i].id, &artifact->failure) ==
+            REPLAY_SAME) {
+            replay->failure = all.items[i].id;
+        }
+    }
+}
+
 void replay_run(struct artifact *artifact, struct runner_options *options,
                 struct progress_bar *bar, struct runner_outcome *outcome,
                 struct replay *replay)
@@ -194,6 +210,7 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
     replay->violation_step = outcome->violation_step;
     replay->is_only_suspect = outcome->is_only_suspect;
     failure_of(&replay->failure, &outcome->result, replay->differs);
+    prefer_saved_failure(artifact, outcome, replay);
     replay->is_check_off = is_check_off(
         &artifact->failure, simulation->node_type, &outcome->result);
     replay->same_hash = outcome->result.hash == artifact->hash;
@@ -259,7 +276,8 @@ uint64_t replay_diverged_at(const struct replay *replay)
 static bool breaks_rule(const struct replay *replay)
 {
     return (replay->violation_step > 0 && !replay->is_only_suspect) ||
-           replay->search.n_rule_broken > replay->search.n_only_suspect;
+           replay->search.n_rule_broken > replay->search.n_only_suspect ||
+           replay->is_broken_in_test;
 }
 
 static enum replay_state state_of(const struct replay *replay, bool uses_rate)
@@ -399,12 +417,13 @@ static struct attempt attempt_of(const struct artifact *artifact,
                                  const struct runner_options *options,
                                  uint64_t seed)
 {
-    struct attempt attempt = {.base = {attempt_in_child, &artifact->failure},
-                              .artifact = *artifact,
-                              .options = {.simulation = options->simulation,
-                                          .node = options->node,
-                                          .is_brief = true,
-                                          .is_quiet = true}};
+    struct attempt attempt = {
+        .base = {attempt_in_child, &artifact->failure, true},
+        .artifact = *artifact,
+        .options = {.simulation = options->simulation,
+                    .node = options->node,
+                    .is_brief = true,
+                    .is_quiet = true}};
     struct artifact *other = &attempt.artifact;
     other->seed = seed;
     other->recording = NULL;

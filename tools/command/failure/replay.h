@@ -42,6 +42,8 @@ struct replay {
     const char *why_check_is_off;
     bool binary_changed; /* The Raft is another build than the saved one. */
     struct replay_search search;
+    /* The runs of a test have broken that rule in the saved function. */
+    bool is_broken_in_test;
     /* Where a run that failed the same check went wrong, if not as saved. */
     struct guilty_place other_place;
     bool is_untraced; /* The search's find has no place to compare. */

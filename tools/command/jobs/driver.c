@@ -30,6 +30,8 @@ struct driver_worker {
     struct job *job; /* It is NULL once the worker has no job. */
     /* If it is set, the worker finds the last steps of this death. */
     struct failed_run *death;
+    /* It makes the run of the job's `death` again, up to that death. */
+    bool precedes_death;
     bool was_good;     /* That run was as expected when it ran alone. */
     bool has_reported; /* It has ended a run. */
     /* Only a shared worker, which reads its jobs from its input, keeps its
@@ -250,6 +252,7 @@ static void release(struct driver *driver, uint32_t number)
     driver->workers[number].job = NULL;
     if (job != NULL && --job->n_workers == 0) {
         outcome_clear(&job->earlier);
+        outcome_clear(&job->death);
         job->end(job);
     }
 }
@@ -312,6 +315,14 @@ static void keep_survived(struct job *job, struct outcome *outcome)
     outcome_clear(outcome);
 }
 
+/* Gives a failure of the job's present run all that repeats it. */
+static void locate(const struct job *job, struct failed_run *failure)
+{
+    failure->seed = seeds_left(job).first;
+    memcpy(failure->draws, job->draws, DRAWS_SIZE);
+    failure->continuation = continuation_to(job, failure);
+}
+
 /* Hands on the outcome of the job's present run. Returns false if that ends the
  * job early. */
 static bool yield(struct driver *driver, uint32_t number,
@@ -324,9 +335,10 @@ static bool yield(struct driver *driver, uint32_t number,
     outcome->file = (uint32_t)(job->n_done % job->n_files);
     outcome->cpu_us = pool_cpu_us(driver->pool, number);
     if (failed) {
-        outcome->failure->seed = outcome->seed;
-        memcpy(outcome->failure->draws, job->draws, DRAWS_SIZE);
-        outcome->failure->continuation = continuation_to(job, outcome->failure);
+        locate(job, outcome->failure);
+    }
+    for (size_t i = 0; i < outcome->n_others; i++) {
+        locate(job, &outcome->others[i]);
     }
     outcome->survived = job->earlier.survived;
     outcome->n_survived = job->earlier.n_survived;
@@ -357,18 +369,18 @@ static bool waive(struct job *job, struct outcome *death, uint64_t seed)
     failure_remark_allowed(&death->failure->id, &remarks);
     remark_counts_add_run(job->remarks, &remarks, seed);
     sim_remarks_clear(&remarks);
-    outcome_clear(death);
+    outcome_waive(death, &job->request.allow);
     return true;
 }
 
-/* Hands on a death. `end` is as for failure_of_death(). */
-static void yield_death(struct driver *driver, uint32_t number,
-                        const struct child_end *end)
+/* Hands on the job's `death`, and goes on with its next run. */
+static void yield_death(struct driver *driver, uint32_t number)
 {
     struct job *job = driver->workers[number].job;
-    struct outcome outcome = outcome_of_death(end, job->limits.silence_us);
+    struct outcome outcome = job->death;
     struct failed_run *death = outcome.failure;
     uint64_t seed = seeds_left(job).first;
+    job->death = (struct outcome){.failure = NULL};
     bool is_allowed = waive(job, &outcome, seed);
     yield(driver, number, &outcome);
     if (job->wants_last_steps && !is_allowed) {
@@ -378,6 +390,49 @@ static void yield_death(struct driver *driver, uint32_t number,
     guide_leave(&job->request);
     if (!job->is_over) {
         resume(driver, job);
+    }
+}
+
+/* A death in the middle of a run is enough to fail it, unless it is excused. */
+static bool may_hide_failures(const struct job *job)
+{
+    bool may_be_excused =
+        job->request.excuses_deaths || job->request.allow.count > 0;
+    return !job->replays && (job->death.hides_failure ||
+                             (may_be_excused && job->death.death_step > 1));
+}
+
+static void run_before_death(struct driver *driver, struct job *job)
+{
+    uint64_t seed = seeds_left(job).first;
+    struct run_request request = run_request_single(
+        &job->request, seed, run_request_is_twice(&job->request, seed));
+    memcpy(request.draws, job->draws, DRAWS_SIZE);
+    request.continuation = continuation_so_far(job);
+    request.keep_going = false;
+    request.spares_nodes = true;
+    request.allow = (struct strvec){0};
+    if (!job->death.hides_failure) {
+        request.max_steps = (struct option_number){
+            .given = true, .value = job->death.death_step - 1};
+        request.failures = NULL;
+    }
+    submit(driver,
+           (struct driver_worker){job, .precedes_death = true,
+                                  .limits = job->limits},
+           &request);
+}
+
+/* `end` is as for failure_of_death(). */
+static void take_death(struct driver *driver, uint32_t number,
+                       const struct child_end *end)
+{
+    struct job *job = driver->workers[number].job;
+    job->death = outcome_of_death(end, job->limits.silence_us);
+    if (may_hide_failures(job)) {
+        run_before_death(driver, job);
+    } else {
+        yield_death(driver, number);
     }
 }
 
@@ -427,6 +482,11 @@ static void take_line(struct pool_client *self, uint32_t number,
     if (worker->death != NULL) {
         worker->was_good = line == OUTCOME_RESULT && outcome.failure == NULL;
         outcome_clear(&outcome);
+    } else if (worker->precedes_death) {
+        if (line == OUTCOME_RESULT) {
+            outcome_add_hidden(&job->death, &outcome);
+        }
+        outcome_clear(&outcome);
     } else if (line == OUTCOME_RESULT && is_due(job, &outcome) &&
                outcome.failure != NULL && outcome.failure->is_survived) {
         keep_survived(job, &outcome);
@@ -435,7 +495,7 @@ static void take_line(struct pool_client *self, uint32_t number,
     } else if (line == OUTCOME_RESULT || line == OUTCOME_GARBAGE) {
         outcome_clear(&outcome);
         pool_stop(driver->pool, number);
-        yield_death(driver, number, NULL);
+        take_death(driver, number, NULL);
     }
     sim_remarks_clear(&remarks);
 }
@@ -579,7 +639,7 @@ static void take_lost_worker(struct driver *driver, uint32_t number,
         job->was_terminated = true;
         resume(driver, job);
     } else {
-        yield_death(driver, number, end);
+        take_death(driver, number, end);
     }
     death_clear(&death);
 }
@@ -598,6 +658,8 @@ static void take_end(struct pool_client *self, uint32_t number,
         /* That says nothing of a run. */
     } else if (worker.death != NULL) {
         outcome_add_last_steps(worker.death, end, worker.was_good);
+    } else if (worker.precedes_death) {
+        yield_death(driver, number);
     } else if (!worker.job->is_over) {
         take_lost_worker(driver, number, end);
     }

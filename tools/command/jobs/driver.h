@@ -59,6 +59,7 @@ struct job {
     uint32_t n_workers;     /* workers that run this job now */
     char draws[DRAWS_SIZE]; /* seeds of this run's settings, or "" */
     struct outcome earlier; /* only this run's `survived` failures so far */
+    struct outcome death;   /* it waits for the failures before it */
 };
 
 enum driver_end {

@@ -1,7 +1,6 @@
 #include "tools/command/jobs/examination.h"
 
 #include <assert.h>
-#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -9,7 +8,6 @@
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/failure/identity.h"
-#include "tools/command/guard/leaks.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/request.h"
@@ -28,8 +26,7 @@ struct examination {
     void (*on_end)(struct job *origin);
 
     size_t n_begun; /* How many of the run's failures have had their turn. */
-    struct failed_run *failure;     /* The last of those. */
-    char own_prefix[RUN_HASH_SIZE]; /* The hash before its guilty step. */
+    struct failed_run *failure; /* The last of those. */
 };
 
 static void end_run(struct job *job);
@@ -83,141 +80,11 @@ static struct run_request whole_run(const struct examination *self)
 static struct run_request run_to_failure(const struct examination *self)
 {
     struct run_request request = whole_run(self);
-    request.continuation = self->failure->continuation;
+    failed_run_aim(self->failure, &request);
     request.keep_going = false;
     request.identify = false;
     request.double_check = 0;
     return request;
-}
-
-/* --- the steps before the guilty one -------------------------------------- */
-
-static void end_failure(struct examination *self)
-{
-    self->failure->examined.is_done = true;
-}
-
-static bool has_reached_limit(const struct examination *self)
-{
-    return outcome_type(&self->answer) == FAILURE_STEP_LIMIT &&
-           self->answer.steps == self->job.request.max_steps.value;
-}
-
-static void take_other_prefix(struct examination *self)
-{
-    if (has_reached_limit(self) &&
-        strcmp(self->answer.hash, self->own_prefix) == 0) {
-        self->failure->examined.comparison = COMPARISON_CAUSED;
-    }
-    end_failure(self);
-}
-
-static void take_own_prefix(struct examination *self)
-{
-    if (!has_reached_limit(self)) {
-        end_failure(self);
-        return;
-    }
-    struct run_request request = self->job.request;
-    request.node = self->examiner->against;
-    memcpy(self->own_prefix, self->answer.hash, RUN_HASH_SIZE);
-    request_run(self, request, take_other_prefix);
-}
-
-/* Returns where the run first broke the rule, or NULL. */
-static const struct rule_violation *breach_of(const struct failed_run *run,
-                                              const char *rule)
-{
-    for (uint32_t i = 0; rule != NULL && i < run->n_rule_violations; i++) {
-        if (strcmp(run->rule_violations[i].rule, rule) == 0) {
-            return &run->rule_violations[i];
-        }
-    }
-    return NULL;
-}
-
-static bool has_breach(const struct outcome *outcome,
-                       const struct rule_violation *breach)
-{
-    const struct failed_run *run;
-    for (size_t i = 0; (run = outcome_failure_at(outcome, i)) != NULL; i++) {
-        const struct rule_violation *same = breach_of(run, breach->rule);
-        if (same != NULL && same->node == breach->node &&
-            same->time_us == breach->time_us) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static bool goes_wrong_in(const struct outcome *outcome, uint64_t step)
-{
-    const struct failed_run *run;
-    bool does = false;
-    for (size_t i = 0; (run = outcome_failure_at(outcome, i)) != NULL; i++) {
-        struct diagnosis diagnosis = failed_run_diagnosis(run);
-        does = does || run->steps == step || diagnosis.step == step;
-        diagnosis_clear(&diagnosis);
-    }
-    return does;
-}
-
-/* Returns the step in which a node has failed a check or died. It is 0 if no
- * single step has, or if equal steps prove nothing: whether a bad pointer
- * crashes also depends on the addresses of a build. */
-static uint64_t failing_step(const struct failed_run *run,
-                             const struct diagnosis *diagnosis)
-{
-    if (run->id.type == FAILURE_DIED) {
-        bool is_bad_pointer =
-            run->id.death == DEATH_SIGNAL &&
-            (run->exit_code == SIGSEGV || run->exit_code == SIGBUS);
-        return is_bad_pointer || leaks_is_site(run->id.site) ? 0
-                                                             : diagnosis->step;
-    }
-    bool is_of_step =
-        run->id.type == FAILURE_CONTRACT ||
-        (run->id.type == FAILURE_VIOLATION && !failure_is_stall(&run->id));
-    return is_of_step ? run->steps : 0;
-}
-
-/* If both builds get the same inputs and give the same outputs up to a step,
- * and only this one goes wrong in it, then no chance is involved. */
-static void compare_prefixes(struct examination *self)
-{
-    struct failed_run *failure = self->failure;
-    if (self->examiner->against == NULL) {
-        end_failure(self);
-        return;
-    }
-    assert(failure->examined.comparison == COMPARISON_DIFFERENT);
-
-    /* The step that broke a rule comes earlier than its harm, but it serves
-     * only if the other run is known to have kept the rule there. */
-    struct diagnosis diagnosis = failed_run_diagnosis(failure);
-    const struct rule_violation *breach = breach_of(failure, diagnosis.rule);
-    bool is_blamed =
-        breach != NULL &&
-        (diagnosis.led_there || strcmp(failure->id.rule, breach->rule) == 0);
-    uint64_t step = failing_step(failure, &diagnosis);
-    failure->examined.is_breach_shared =
-        is_blamed && has_breach(self->outcome->other, breach);
-    if (is_blamed && !failure->examined.is_breach_shared &&
-        (self->outcome->other->failure == NULL ||
-         self->outcome->other->failure->n_rule_violations > 0)) {
-        step = diagnosis.step;
-    }
-    diagnosis_clear(&diagnosis);
-
-    if (step <= 1 || goes_wrong_in(self->outcome->other, step)) {
-        end_failure(self);
-        return;
-    }
-    struct run_request request = run_to_failure(self);
-    request.max_steps =
-        (struct option_number){.given = true, .value = step - 1};
-    request.allow = (struct strvec){0};
-    request_run(self, request, take_own_prefix);
 }
 
 /* --- the guilty statement ------------------------------------------------- */
@@ -230,13 +97,15 @@ bool examination_has_source(const struct run_request *request)
 
 static void take_trace(struct examination *self)
 {
-    const struct failed_run *again = self->answer.failure;
-    if (again != NULL && failure_equal(&again->id, &self->failure->id)) {
-        failed_run_set(&self->failure->diagnosis, sim_strdup(again->diagnosis));
-    } else if (again != NULL && failure_is_hang(&again->id)) {
-        return; /* Without its place, it cannot be told from an old cause. */
+    struct failed_run *failure = self->failure;
+    const struct failed_run *again = outcome_find(&self->answer, &failure->id);
+    if (again != NULL) {
+        failed_run_set(&failure->diagnosis, sim_strdup(again->diagnosis));
     }
-    compare_prefixes(self);
+    /* Without its place, it cannot be told from an old cause. */
+    bool is_out_of_time = again == NULL && self->answer.failure != NULL &&
+                          failure_is_hang(&self->answer.failure->id);
+    failure->examined.is_done = !is_out_of_time;
 }
 
 static void trace(struct examination *self)
@@ -254,7 +123,7 @@ static void trace(struct examination *self)
     if (request.diagnose && !failure->examined.is_alike) {
         request_run(self, request, take_trace);
     } else {
-        compare_prefixes(self);
+        failure->examined.is_done = true;
     }
 }
 
@@ -268,7 +137,10 @@ static struct examined compare(const struct failed_run *failure,
     uint64_t fingerprint = failed_run_fingerprint(failure);
     const struct failed_run *run;
     for (size_t i = 0; (run = outcome_failure_at(other, i)) != NULL; i++) {
-        if (fingerprint != 0 && failed_run_fingerprint(run) == fingerprint) {
+        bool is_alike = identity_signature(run) == identity_signature(failure);
+        /* All misses of a run have one fingerprint. */
+        if (fingerprint != 0 && failed_run_fingerprint(run) == fingerprint &&
+            (is_alike || failure->id.type != FAILURE_EXPECTATION)) {
             /* Two crashes in one step need not have one cause. */
             const struct identity here = identity_of(failure);
             const struct identity there = identity_of(run);
@@ -277,8 +149,7 @@ static struct examined compare(const struct failed_run *failure,
                                      .is_alike =
                                          identity_compare(&here, &there) == 0};
         }
-        if (identity_has_signature(run, identity_signature(failure)) ||
-            failed_run_shares_misses(failure, run)) {
+        if (is_alike) {
             result.is_only_here = false;
             result.is_alike = true;
         }
@@ -304,8 +175,7 @@ static void take_other_run(struct examination *self)
     *self->outcome->other = self->answer;
     self->answer = (struct outcome){.failure = NULL};
     if (!examination_check_load(self->driver, self->outcome->other)) {
-        self->n_begun =
-            self->outcome->n_survived + 1; /* None can be compared. */
+        self->n_begun = SIZE_MAX / 2; /* None can be compared. */
     }
 }
 

@@ -4,9 +4,8 @@
  * 1. With --against, the same run on the other build. A failure that is
  *    identical there needs nothing more.
  * 2. A run that finds the failure's guilty statement. It takes ten times as
- * long as the others, and is left out if the other build fails alike in that
- * run.
- * 3. With --against, the steps before the guilty one, on both builds.
+ *    long as the others, and is left out if the other build fails alike in that
+ *    run.
  *
  * The result depends only on the run: not on the time, and not on other runs.
  */

@@ -38,12 +38,81 @@ struct failed_run *outcome_failure_at(const struct outcome *outcome,
     if (index < outcome->n_survived) {
         return &outcome->survived[index];
     }
-    return index == outcome->n_survived ? outcome->failure : NULL;
+    index -= outcome->n_survived;
+    if (outcome->failure != NULL && !outcome->is_summary && index-- == 0) {
+        return outcome->failure;
+    }
+    return index < outcome->n_others ? &outcome->others[index] : NULL;
+}
+
+struct failed_run *outcome_find(const struct outcome *outcome,
+                                const struct failure *id)
+{
+    struct failed_run *run;
+    for (size_t i = outcome->n_survived;
+         (run = outcome_failure_at(outcome, i)) != NULL; i++) {
+        if (failure_equal(&run->id, id)) {
+            return run;
+        }
+    }
+    return NULL;
+}
+
+bool outcome_may_follow(const struct failed_run *earlier,
+                        const struct failed_run *later)
+{
+    /* A death is listed first, but comes last. */
+    return earlier->id.type == FAILURE_DIED
+               ? later->id.type == FAILURE_EXPECTATION
+               : earlier->id.type != FAILURE_EXPECTATION;
+}
+
+static void add_other(struct outcome *outcome, struct failed_run run)
+{
+    SIM_PUSH(outcome->others, outcome->n_others, outcome->others_capacity, run);
+}
+
+void outcome_add_hidden(struct outcome *death, struct outcome *before)
+{
+    const struct failed_run *run;
+    for (size_t i = 0; (run = outcome_failure_at(before, i)) != NULL; i++) {
+        if (run->id.type !=
+            FAILURE_STEP_LIMIT) { /* That is the death's step. */
+            struct failed_run copy = failed_run_copy(run);
+            copy.is_behind_end = true;
+            copy.is_secondary = run->id.type == FAILURE_EXPECTATION;
+            add_other(death, copy);
+        }
+    }
+    death->off_reasons = before->off_reasons;
+    death->lacks = before->lacks;
+    outcome_clear(before);
+}
+
+void outcome_waive(struct outcome *outcome, const struct strvec *allow)
+{
+    size_t n_kept = 0;
+    failed_run_free(outcome->failure);
+    free(outcome->failure);
+    outcome->failure = NULL;
+    for (size_t i = 0; i < outcome->n_others; i++) {
+        struct failed_run *run = &outcome->others[i];
+        if (failure_is_allowed(&run->id, allow)) {
+            failed_run_free(run);
+        } else if (outcome->failure == NULL) {
+            outcome->failure = sim_calloc(1, sizeof *run);
+            *outcome->failure = *run;
+        } else {
+            outcome->others[n_kept++] = *run;
+        }
+    }
+    outcome->n_others = n_kept;
 }
 
 bool outcome_ends_early(const struct outcome *outcome)
 {
-    return outcome->failure != NULL && failed_run_ends_early(outcome->failure);
+    const struct failed_run *run = outcome->failure;
+    return run != NULL && (run->is_behind_end || failed_run_ends_early(run));
 }
 
 struct failed_run outcome_summary(const struct outcome *outcome)
@@ -71,6 +140,12 @@ void outcome_clear(struct outcome *outcome)
     for (size_t i = 0; i < outcome->n_survived; i++) {
         failed_run_free(&outcome->survived[i]);
     }
+    for (size_t i = 0; i < outcome->n_others; i++) {
+        failed_run_free(&outcome->others[i]);
+    }
+    free(outcome->others);
+    outcome->others = NULL;
+    outcome->n_others = outcome->others_capacity = 0;
     free(outcome->survived);
     outcome->survived = NULL;
     outcome->n_survived = outcome->survived_capacity = 0;
@@ -150,24 +225,8 @@ static void read_rule_violations(const cJSON *list, struct failed_run *failure)
             node <= SIM_MAX_NODES) {
             breach.node = (uint32_t)node;
             failure->rule_violations[failure->n_rule_violations++] = breach;
-            failure_add_broken_rule(&failure->id, breach.rule);
         }
     }
-}
-
-static void read_misses(const cJSON *unmet, struct failed_run *failure)
-{
-    struct sim_text missed = {0};
-    JSON_FOR_EACH (item, unmet) {
-        const char *pointer = json_text_or_empty(item, "pointer");
-        if (failure_is_own_miss(pointer) &&
-            !cJSON_IsTrue(json_member(item, "cut_short"))) {
-            sim_text_add(&missed, "%s ", pointer);
-        }
-    }
-    failure->id.follows_miss =
-        failure->id.type == FAILURE_VIOLATION && missed.size > 0;
-    failed_run_set(&failure->missed, missed.bytes);
 }
 
 static bool read_failure(const cJSON *line, const char *verdict,
@@ -203,7 +262,6 @@ static bool read_failure(const cJSON *line, const char *verdict,
                                              failure->headline);
     }
     read_rule_violations(json_member(line, "breaches"), failure);
-    read_misses(unmet, failure);
     failure->is_survived = cJSON_IsTrue(json_member(line, "continues"));
     failure->survived_at = sim_message_mask(json_text(line, "continues_at"));
     if (cJSON_IsTrue(json_member(line, "diagnosed"))) {
@@ -212,6 +270,60 @@ static bool read_failure(const cJSON *line, const char *verdict,
         diagnosis_clear(&diagnosis);
     }
     return failure->id.type != FAILURE_NONE && strlen(what) < FAILURE_WHAT_SIZE;
+}
+
+/* Returns an item of the list "failures". It shares with `whole`, which stands
+ * for the run, all that is about the same. */
+static struct failed_run read_single_failure(const cJSON *line,
+                                             const cJSON *item,
+                                             const struct failed_run *whole)
+{
+    struct failed_run run = failed_run_copy(whole);
+    failure_read(&run.id, json_text_or_empty(item, "what"),
+                 json_text_or_empty(item, "check"),
+                 json_text_or_empty(item, "kind"),
+                 json_text_or_empty(item, "rule"));
+    failed_run_set(&run.problem, read_text(item, "text", LINE_SIZE));
+    run.is_survived = false;
+    run.is_behind_end = whole->id.type != FAILURE_EXPECTATION;
+    if (run.id.type != FAILURE_EXPECTATION) {
+        const cJSON *violation = json_member(line, "violation");
+        failed_run_set(&run.detail, read_text(violation, "text", DETAIL_SIZE));
+        run.stall =
+            sim_stall_kind_read(json_text(violation, "stall"), run.headline);
+        return run;
+    }
+
+    /* The text has the form "POINTER: SENTENCE". */
+    size_t size = strcspn(run.problem, ":");
+    failed_run_set(&run.missed, sim_format("%.*s", (int)size, run.problem));
+    failed_run_set(&run.unmet, sim_strdup(run.problem + size +
+                                          strspn(run.problem + size, ": ")));
+    run.is_secondary =
+        run.is_behind_end || strcmp(run.id.rule, whole->id.rule) != 0;
+    if (run.is_secondary) {
+        run.stall = SIM_STALL_UNNAMED;
+        run.headline[0] = run.detail[0] = run.diagnosis[0] = '\0';
+    }
+    return run;
+}
+
+/* A worker of an older release has no such list, and so a single failure. */
+static void read_single_failures(const cJSON *line, struct outcome *outcome)
+{
+    struct failed_run *whole = outcome->failure;
+    const cJSON *list = json_member(line, "failures");
+    outcome->is_summary = list != NULL;
+    JSON_FOR_EACH (item, list) {
+        struct failed_run run = read_single_failure(line, item, whole);
+        if (outcome->is_summary && failure_equal(&run.id, &whole->id)) {
+            outcome->is_summary = false;
+            failed_run_set(&whole->missed, sim_strdup(run.missed));
+            failed_run_free(&run);
+        } else {
+            add_other(outcome, run);
+        }
+    }
 }
 
 /* Reads a replay. One that goes on beyond its recording has not diverged. */
@@ -266,6 +378,9 @@ static enum outcome_line read_line(const cJSON *line, struct outcome *outcome,
     field_rows_read(line, outcome_metric_fields, &outcome->metrics);
     outcome->metrics.violated = cJSON_IsObject(json_member(line, "violation"));
     outcome->rules_off = scope_read(line).rules_off;
+    uint64_t off_reasons = 0;
+    json_number(json_member(line, "off_reasons"), &off_reasons);
+    outcome->off_reasons = (uint32_t)off_reasons;
     outcome->replay = read_replay(json_member(line, "replay"));
     read_remarks(json_member(line, "remarks"), remarks);
     for (size_t i = 0; i < RUN_COUNTS; i++) {
@@ -292,8 +407,11 @@ static enum outcome_line read_line(const cJSON *line, struct outcome *outcome,
     }
     outcome->failure = sim_calloc(1, sizeof *outcome->failure);
     *outcome->failure = outcome_summary(outcome);
-    return read_failure(line, verdict, outcome->failure) ? OUTCOME_RESULT
-                                                         : OUTCOME_GARBAGE;
+    if (!read_failure(line, verdict, outcome->failure)) {
+        return OUTCOME_GARBAGE;
+    }
+    read_single_failures(line, outcome);
+    return OUTCOME_RESULT;
 }
 
 enum outcome_line outcome_read(const char *text, size_t size,
@@ -371,6 +489,9 @@ struct outcome outcome_of_death(const struct child_end *end,
                                 uint64_t silence_us)
 {
     struct failed_run *death = sim_calloc(1, sizeof *death);
+    struct outcome outcome = {.failure = death,
+                              .off_reasons = OUTCOME_REASONS_UNKNOWN,
+                              .replay.end = REPLAY_INTERRUPTED};
     struct sim_text how = {0};
     *death = failed_run_new();
     failure_of_death(&death->id, end);
@@ -397,9 +518,11 @@ struct outcome outcome_of_death(const struct child_end *end,
             failed_run_set(&death->headline,
                            sim_strdup("A run takes too long"));
         }
+        outcome.hides_failure = found.hides_failure;
+        outcome.death_step = found.at.step;
         death_clear(&found);
     }
-    return (struct outcome){.failure = death, .replay.end = REPLAY_INTERRUPTED};
+    return outcome;
 }
 
 /* Only the repeat of a death has watched the static variables. */

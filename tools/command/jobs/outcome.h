@@ -29,18 +29,30 @@ struct outcome_metrics {
 /* The table for reading these metrics from JSON, and for merging them. */
 extern const struct field outcome_metric_fields[];
 
+/* The `off_reasons` of a death whose run was not repeated up to that death. */
+#define OUTCOME_REASONS_UNKNOWN UINT32_MAX
+
 /* One run's result. It is small, because a long sweep may buffer many. */
 struct outcome {
     uint64_t seed;
-    uint32_t file;              /* Index of the scenario in the job. */
-    struct failed_run *failure; /* Owned; NULL for a good run. */
+    uint32_t file; /* Index of the scenario in the job. */
+    /* The failure that stands for the run. Owned; NULL for a good run. */
+    struct failed_run *failure;
+    /* It is not one of the run's single failures: it has several misses, or is
+     * the expected violation. */
+    bool is_summary;
+    /* The single failures of failure/failures.h besides `failure`. Owned. */
+    struct failed_run *others;
+    size_t n_others, others_capacity;
     /* The earlier failures that the run went on after, in order. Owned. */
     struct failed_run *survived;
     size_t n_survived, survived_capacity;
     /* The same run on the other build, if an examination has made it. Owned. */
     struct outcome *other;
-    uint64_t nodes;           /* Size of the cluster; 0 after a death. */
-    uint64_t steps;           /* Simulated events. */
+    uint64_t death_step; /* The step of a death, or 0 if it is not known. */
+    bool hides_failure;  /* That death came after the run had failed. */
+    uint64_t nodes;      /* Size of the cluster; 0 after a death. */
+    uint64_t steps;      /* Simulated events. */
     char hash[RUN_HASH_SIZE]; /* Hash of all steps; "" after a death. */
     uint64_t cpu_us;          /* Worker's processor time at the run's end. */
     /* Masks of the SIM_FEATURE_... that the node does not have. */
@@ -49,6 +61,7 @@ struct outcome {
     /* Mask of SIM_OFF_...: why checks of Raft's rules were off. It may be 0 if
      * the reasons are those of every run of this node type. */
     uint32_t rules_off;
+    uint32_t off_reasons; /* The same, always with those of the node type. */
     /* An unsynced folder whose new file survived a power failure, or "". */
     char unsynced_folder[64];
     /* Whether the nodes report no commit index and acknowledged no write. */
@@ -84,6 +97,11 @@ enum outcome_line outcome_read(const char *text, size_t size,
                                struct sim_remarks *remarks,
                                char draws[DRAWS_SIZE]);
 
+/* Returns whether `later` may only be a consequence of `earlier`, which comes
+ * before it among the failures of one run. */
+bool outcome_may_follow(const struct failed_run *earlier,
+                        const struct failed_run *later);
+
 /* Returns the outcome of a run whose worker died. `end` is NULL if it printed
  * garbage. `silence_us` is how long it was allowed to print nothing. */
 struct outcome outcome_of_death(const struct child_end *end,
@@ -97,9 +115,21 @@ void outcome_add_last_steps(struct failed_run *death,
 /* Returns the type of its failure, or FAILURE_NONE. */
 enum failure_type outcome_type(const struct outcome *outcome);
 
-/* Returns each of the run's failures in order, and NULL after the last. */
+/* Returns each of the run's single failures in order, and NULL after the last.
+ */
 struct failed_run *outcome_failure_at(const struct outcome *outcome,
                                       size_t index);
+
+/* Returns the single failure that is equal to `id`, or NULL. */
+struct failed_run *outcome_find(const struct outcome *outcome,
+                                const struct failure *id);
+
+/* Moves into `death` the failures of the same run up to that death. */
+void outcome_add_hidden(struct outcome *death, struct outcome *before);
+
+/* Removes `failure`, and lets the first that is not waived stand for the run.
+ */
+void outcome_waive(struct outcome *outcome, const struct strvec *allow);
 
 /* Returns whether a failure ended the run, which so tested nothing more. */
 bool outcome_ends_early(const struct outcome *outcome);

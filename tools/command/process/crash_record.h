@@ -72,6 +72,9 @@ struct crash_record {
     /* It is not 0 from the end of a run until its result is printed. raftsim
      * then repeats and explains the run, which is not the node's time. */
     volatile uint32_t is_diagnosing;
+    /* It is not 0 from the end of a failed run until the next run begins. A
+     * crash in that time, as in destroy(), hides the failure. */
+    volatile uint32_t has_failed_run;
 
     struct crash_stack stack;
     char objects[CRASH_MAX_OBJECTS][CRASH_PATH_SIZE]; /* "" ends the list. */

@@ -15,6 +15,7 @@
 #include "tools/command/cli/shipped.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/failure.h"
+#include "tools/command/failure/failures.h"
 #include "tools/command/failure/replay.h"
 #include "tools/command/guard/guard.h"
 #include "tools/command/program/program.h"
@@ -23,11 +24,37 @@
 #include "tools/command/report/remark_counts.h"
 #include "tools/command/report/report_screen.h"
 
+/* Returns whether the failure that stands for the run is waived or expected. */
+static bool is_excused(const struct report *report)
+{
+    const struct failures *all = report->failures;
+    struct failure whole;
+    failure_of(&whole, &report->outcome->result, report->differs);
+    for (size_t i = 0; i < all->count; i++) {
+        const struct failure_item *item = &all->items[i];
+        if (item->is_allowed && (i == 0 || failure_equal(&item->id, &whole))) {
+            return true;
+        }
+    }
+    return report->outcome->failures.is_violation_expected && !report->differs;
+}
+
+/* Returns the failure that fails the run behind an excused one, or NULL. */
+static const struct failure_item *failure_behind(const struct report *report)
+{
+    return report->failures != NULL && is_excused(report)
+               ? failures_first_failing(report->failures)
+               : NULL;
+}
+
 /* Returns the exit code of the run itself. */
 static enum exit_code code_of_run(const struct report *report)
 {
     if (report->is_allowed) {
         return EXIT_AS_EXPECTED;
+    }
+    if (failure_behind(report) != NULL) {
+        return failures_exit_code(report->failures);
     }
     if (report->differs) {
         return EXIT_BROKEN;
@@ -196,22 +223,19 @@ static const char *limit_of(const struct report *report)
                : NULL;
 }
 
-/* Returns the first expectation that a longer run would have missed too. */
-static const struct sim_unmet *first_miss(const struct sim_result *result)
+static void describe_failure_behind(const struct report *report,
+                                    char text[REPORT_PROBLEM_SIZE])
 {
-    uint32_t i = 0;
-    while (i + 1 < result->n_unmet &&
-           result->unmet_kinds[i] == SIM_UNMET_CUT_SHORT) {
-        i++;
+    const struct failure_item *item = failure_behind(report);
+    struct sim_text room = sim_text_in(text, REPORT_PROBLEM_SIZE);
+    if (item->id.rule[0] != '\0') {
+        sim_text_add(&room,
+                     "the rule %s was broken too, and is not waived; --set "
+                     "only_rule=%s shows where",
+                     item->id.rule, item->id.rule);
+    } else {
+        sim_text_put(&room, item->text);
     }
-    return &result->unmet[i];
-}
-
-/* Returns whether --allow waives the first broken rule, but not a later one. */
-static bool fails_by_later_rule(const struct report *report)
-{
-    return report->missing_waiver != NULL &&
-           sim_rule_named(report->missing_waiver) != NULL;
 }
 
 void report_problem(const struct report *report, char text[REPORT_PROBLEM_SIZE])
@@ -219,6 +243,10 @@ void report_problem(const struct report *report, char text[REPORT_PROBLEM_SIZE])
     const struct sim_result *result = &report->outcome->result;
     size_t room = REPORT_PROBLEM_SIZE;
     const struct sim_difference *difference = report->difference;
+    if (failure_behind(report) != NULL) {
+        describe_failure_behind(report, text);
+        return;
+    }
     if (difference != NULL && difference->at_end) {
         snprintf(text, room,
                  "not reproducible: run twice, it ended differently after the "
@@ -243,14 +271,6 @@ void report_problem(const struct report *report, char text[REPORT_PROBLEM_SIZE])
         snprintf(text, room, "undecided, interrupted");
     } else if (report_fails_strict(report)) {
         snprintf(text, room, REPORT_TESTED_NOTHING);
-    } else if (fails_by_later_rule(report)) {
-        snprintf(text, room,
-                 "the rule %s was broken too, and is not waived; --set "
-                 "only_rule=%s shows where",
-                 report->missing_waiver, report->missing_waiver);
-    } else if (report->missing_waiver != NULL) {
-        const struct sim_unmet *miss = first_miss(result);
-        snprintf(text, room, "%s: %s", miss->pointer, miss->text);
     } else if (result->violated) {
         snprintf(text, room, "%s was violated in step %" PRIu64,
                  sim_property_name(result->violation.property),
@@ -291,14 +311,28 @@ static void print_misses(const struct report *report, FILE *out)
     }
 }
 
+static void print_failure_behind(const struct report *report, FILE *out)
+{
+    const struct failure *id = &failure_behind(report)->id;
+    terminal_print(out, TERMINAL_BAD, "FAILED");
+    if (id->type != FAILURE_EXPECTATION || id->rule[0] != '\0') {
+        char problem[REPORT_PROBLEM_SIZE];
+        describe_failure_behind(report, problem);
+        fprintf(out, ": %s", problem);
+    } else if (!report->outcome->failures.is_violation_expected) {
+        fputs(": an expectation was missed, and that is not waived", out);
+    } else {
+        print_misses(report, out);
+    }
+}
+
 void report_print_verdict(const struct report *report, FILE *out)
 {
     const struct sim_result *result = &report->outcome->result;
     if (report->is_allowed) {
-        struct failure failure;
-        failure_of(&failure, result, report->differs);
         terminal_print(out, TERMINAL_CAUTION, "ALLOWED");
-        fprintf(out, ": %s is waived by --allow", failure_check_name(&failure));
+        fprintf(out, ": %s is waived by --allow",
+                failure_check_name(&report->failures->items->id));
         return;
     }
     if (report_is_not_tested(report)) {
@@ -306,6 +340,10 @@ void report_print_verdict(const struct report *report, FILE *out)
         terminal_print(out, TERMINAL_CAUTION, "NOT TESTED");
         fprintf(out, ": %s", needs);
         free(needs);
+        return;
+    }
+    if (failure_behind(report) != NULL) {
+        print_failure_behind(report, out);
         return;
     }
     if (report->differs) {
@@ -335,13 +373,7 @@ void report_print_verdict(const struct report *report, FILE *out)
         break;
     case SIM_VERDICT_UNEXPECTED:
         terminal_print(out, TERMINAL_BAD, "FAILED");
-        if (fails_by_later_rule(report)) {
-            char problem[REPORT_PROBLEM_SIZE];
-            report_problem(report, problem);
-            fprintf(out, ": %s", problem);
-        } else if (report->missing_waiver != NULL) {
-            fputs(": an expectation was missed, and that is not waived", out);
-        } else if (result->violated) {
+        if (result->violated) {
             fprintf(out, ": %s was violated",
                     sim_property_name(result->violation.property));
         } else if (result->rule != NULL) {

@@ -11,6 +11,7 @@
 #include "tools/command/runner/runner.h"
 
 struct failure;
+struct failures;
 struct lines;
 struct replay;
 struct scenario_source;
@@ -61,9 +62,9 @@ struct report {
     bool strict;              /* --strict: remarks make the run fail. */
     bool is_quiet;   /* Only the failure and the verdict are printed. */
     bool is_allowed; /* The run failed, and --allow waives that. */
-    const char *missing_waiver; /* See failure_missing_waiver(). */
-    bool is_single;             /* The command makes no other run. */
-    bool is_short;              /* The report fits on a screen. */
+    const struct failures *failures; /* All of them, or NULL. */
+    bool is_single;                  /* The command makes no other run. */
+    bool is_short;                   /* The report fits on a screen. */
 };
 
 /* Repeats a run that violated a property or the node interface, unless it is
@@ -115,6 +116,7 @@ struct death_report {
     const struct runner_options *options;
     uint64_t seed, steps; /* Its seed, and the number of steps made. */
     const struct failure *failure;
+    const struct failures *failures;   /* That and the earlier ones, or NULL. */
     const struct diagnosis *diagnosis; /* The stack, if that is known. */
     const char *last_steps;            /* Lines of the trace, or NULL. */
     const struct replay *replay;       /* NULL unless a failure was replayed. */

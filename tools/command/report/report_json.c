@@ -9,6 +9,7 @@
 #include "sim/run/recording_json.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failure.h"
+#include "tools/command/failure/failures.h"
 #include "tools/command/failure/guilty_place.h"
 #include "tools/command/failure/machine.h"
 #include "tools/command/failure/replay.h"
@@ -195,6 +196,9 @@ static void put_scope(struct sim_json_writer *json, const struct report *report)
         (!is_brief || scope.rules_off != scope_of(type).rules_off)) {
         scope_put_rules_off(json, &scope);
     }
+    if (is_brief) {
+        json_put_if_nonzero(json, "off_reasons", scope.rules_off);
+    }
 }
 
 static void put_coverage(struct sim_json_writer *json,
@@ -232,11 +236,7 @@ static void put_failure(struct sim_json_writer *json,
         return;
     }
     sim_json_open_object(json, "failure");
-    sim_json_put_text(json, "what", failure->what);
-    sim_json_put_text(json, "kind", failure->kind);
-    json_put_if_any(json, "site", failure->site);
-    json_put_if_any(json, "check", failure->check);
-    json_put_if_any(json, "rule", failure->rule);
+    failure_put_members(json, failure);
     sim_json_close_object(json);
 }
 
@@ -266,6 +266,7 @@ static void put_search(struct sim_json_writer *json,
     if (replay_state(replay) != REPLAY_STATE_FIXED) {
         json_put_if_nonzero(json, "broke_rule", search->n_rule_broken);
     }
+    json_put_if_true(json, "test_broke_rule", replay->is_broken_in_test);
     if (search->found) {
         sim_json_put_seed(json, "seed", search->seed);
     }
@@ -386,6 +387,9 @@ static void put_ending(struct sim_json_writer *json,
     }
     failure_of(&failure, result, report->differs);
     put_failure(json, &failure);
+    if (report->failures != NULL) {
+        failures_put(json, report->failures);
+    }
     if (result->n_breaches > 0) {
         put_rule_violations(json, result);
     }
@@ -499,11 +503,15 @@ void report_print_death_json(const struct death_report *report, FILE *out)
     put_lines(json, "last_steps",
               report->last_steps != NULL ? report->last_steps : "");
     put_failure(json, report->failure);
+    if (report->failures != NULL) {
+        failures_put(json, report->failures);
+    }
     diagnosis_put(json, report->diagnosis);
     if (!report->for_explain) {
         sim_json_put_number(json, "exit_code",
-                            report->is_allowed ? EXIT_AS_EXPECTED
-                                               : EXIT_BROKEN);
+                            report->failures != NULL
+                                ? failures_exit_code(report->failures)
+                                : EXIT_BROKEN);
     }
     if (report->replay != NULL) {
         sim_json_open_object(json, "replay");

@@ -10,6 +10,7 @@
 #include "tools/command/guard/guard.h"
 #include "tools/command/load/node.h"
 #include "tools/command/process/child.h"
+#include "tools/command/runner/runner.h"
 
 const char *run_request_node(const struct run_request *request)
 {
@@ -43,6 +44,9 @@ enum exit_code run_request_load(struct run_request *request, const char *saved,
         code = node_load(request->node, type);
         request->type = code == EXIT_AS_EXPECTED ? *type : NULL;
     }
+    if (request->spares_nodes) {
+        runner_keep_failed_nodes();
+    }
     if (request->memory_bytes > 0) {
         child_limit_own_memory(request->memory_bytes);
     }
@@ -68,6 +72,16 @@ struct run_request run_request_single(const struct run_request *request,
     return single;
 }
 
+struct strvec run_request_settings(const struct run_request *request)
+{
+    struct strvec settings = {0};
+    strvec_add_all(&settings, &request->set);
+    if (request->only_rule != NULL) {
+        strvec_add(&settings, "only_rule=%s", request->only_rule);
+    }
+    return settings;
+}
+
 /* --- command lines -------------------------------------------------------- */
 
 static void add_options(const struct run_request *request, const char *command,
@@ -75,8 +89,11 @@ static void add_options(const struct run_request *request, const char *command,
                         struct strvec *arguments)
 {
     struct option_table table;
+    struct run_request whole = *request;
+    whole.set = run_request_settings(request);
     options_list(&table, run_request_rows, command);
-    options_write(&table, request, forwarding, arguments);
+    options_write(&table, &whole, forwarding, arguments);
+    strvec_free(&whole.set);
 }
 
 bool run_request_fits_failure(const struct run_request *request,

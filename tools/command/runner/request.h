@@ -42,11 +42,12 @@ struct run_request {
     bool until_failure;             /* Whether to stop at the first failure. */
     struct option_seeds seeds;      /* The range of seeds to run. */
     struct sim_continuation continuation; /* The failures to go on after. */
-    bool keep_going; /* Whether to repeat a run past each survivable check. */
-    bool by_message; /* Whether to do that for each kind of message. */
-    bool identify;   /* Whether JSON has each failure's guilty step. */
-    bool diagnose;   /* Whether it also has the guilty statement. */
-    bool guided;     /* Whether coverage steers later runs. */
+    bool keep_going;   /* Whether to repeat a run past each survivable check. */
+    bool spares_nodes; /* See runner_keep_failed_nodes(). */
+    bool by_message;   /* Whether to do that for each kind of message. */
+    bool identify;     /* Whether JSON has each failure's guilty step. */
+    bool diagnose;     /* Whether it also has the guilty statement. */
+    bool guided;       /* Whether coverage steers later runs. */
     const char *failures;        /* Directory for saved failures, or NULL. */
     uint64_t max_alike;          /* Limit on the listed failures of one kind. */
     struct option_number search; /* How many seeds to try if a replay passes. */
@@ -56,6 +57,10 @@ struct run_request {
     bool verbose, quiet; /* Whether to print the trace too; or only failures. */
     bool json, brief; /* Whether to print JSON; and without costly metrics. */
     bool sources; /* Whether JSON has the files that the nodes have loaded. */
+    /* Unless it is NULL, this is added to `set` as the key "only_rule". */
+    const char *only_rule;
+    /* The command may excuse a death, and so needs the failures before it. */
+    bool excuses_deaths;
     /* Unless it is NULL, run_request_edit() names in it what it has dropped
      * from a scenario or changed for the Raft. It is not an option. */
     struct sim_remarks *changes;
@@ -125,9 +130,9 @@ static const struct option_row run_request_rows[] = {
      .help = "Waive a known defect: a run that fails this check ends there, "
              "and is counted and named but does not fail. CHECK is a check's "
              "identifier, a property, or another name from a report, such as "
-             "'died' or 'step_limit'. Waiving a broken rule does not waive "
-             "another rule, or a violation that follows from it. May be given "
-             "several times."},
+             "'died' or 'step_limit'. Each failure of a run needs a waiver of "
+             "its own. That of a violation also covers the broken rule that "
+             "has led to it. May be given several times."},
     {.name = "continue-after",
      .value = "CHECK",
      .type = &request_continue_after,
@@ -368,6 +373,13 @@ static const struct option_row run_request_rows[] = {
      .help = "With --json: if a run fails a check that it can go on after, "
              "report that with \"continues\": true, and make the run again "
              "with --continue-after."},
+    {.name = "spare-nodes",
+     .is_for_workers = true,
+     OPTION_FIELD(struct run_request, spares_nodes),
+     .forwarding = FORWARD_TO_WORKERS,
+     .commands = "run",
+     .help = "Do not destroy the nodes after a run that has not passed, so "
+             "that a crash there does not hide its failure."},
     {.name = "per-message",
      .is_for_workers = true,
      OPTION_FIELD(struct run_request, by_message),
@@ -460,5 +472,8 @@ struct input_text run_request_instantiate(const struct run_request *request,
 /* Returns whether the scenario at `path` can be run as the request says, and
  * prints why if not. */
 bool run_request_check(const struct run_request *request, const char *path);
+
+/* Returns `set` together with `only_rule`, to be freed. */
+struct strvec run_request_settings(const struct run_request *request);
 
 #endif

@@ -334,9 +334,11 @@ char *run_request_edit(const struct run_request *request, const char *path,
 
     /* A composer writes a valid scenario in the standard spelling, with a
      * description. Reading it only to check that would slow down every run. */
-    if (!is_composed || request->set.count > 0) {
+    if (!is_composed || request->set.count > 0 || request->only_rule != NULL) {
+        struct strvec settings = run_request_settings(request);
         bytes = other_rafts_apply(request->portable ? NULL : request->type,
-                                  &request->set, changes, path, bytes, size);
+                                  &settings, changes, path, bytes, size);
+        strvec_free(&settings);
         if (bytes == NULL || !normalize(&bytes, size)) {
             return bytes;
         }

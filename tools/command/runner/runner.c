@@ -10,16 +10,19 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "sim/run/expectations.h"
 #include "sim/run/records.h"
 #include "sim/run/symptoms.h"
 #include "sim/trace/listener.h"
+#include "sim/world/monitor.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/guard/guard.h"
 #include "tools/command/guard/leaks.h"
 #include "tools/command/guard/prints.h"
+#include "tools/command/process/crash_record.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/death.h"
@@ -119,6 +122,49 @@ bool runner_is_ended_by_node(const struct sim_result *result)
     return result->verdict == SIM_VERDICT_CONTRACT &&
            (strcmp(result->check, "contract.step_refused_input") == 0 ||
             strncmp(result->check, "node.", strlen("node.")) == 0);
+}
+
+static bool keeps_failed_nodes;
+
+/* The runs that were kept stay reachable, or a sanitizer would report them. */
+static void **kept_runs;
+static size_t n_kept_runs, kept_runs_capacity;
+
+void runner_keep_failed_nodes(void)
+{
+    keeps_failed_nodes = true;
+}
+
+static bool must_keep(struct sim_simulation *simulation)
+{
+    return keeps_failed_nodes && simulation != NULL &&
+           sim_simulation_result(simulation)->verdict !=
+               SIM_VERDICT_AS_EXPECTED;
+}
+
+/* Ends the `n_runs` simulations that `owner` holds, without freeing them. */
+static void keep(void *owner, uint32_t n_runs)
+{
+    SIM_PUSH(kept_runs, n_kept_runs, kept_runs_capacity, owner);
+    for (uint32_t i = 0; i < n_runs && sim_monitor != NULL; i++) {
+        sim_monitor->end_run();
+    }
+}
+
+void runner_free(struct sim_simulation *simulation)
+{
+    if (must_keep(simulation)) {
+        keep(simulation, 1);
+    } else {
+        sim_simulation_free(simulation);
+    }
+}
+
+static void check_leaks(bool may_fail)
+{
+    if (n_kept_runs == 0) {
+        leaks_check(may_fail);
+    }
 }
 
 /* This sink writes the trace to files. `file` has no buffer, which would be
@@ -242,6 +288,7 @@ static void live_run_begin(struct live_run *live,
                            const struct runner_options *options)
 {
     FILE *file = options->trace;
+    crash_record_own()->has_failed_run = false;
     *live = (struct live_run){
         .sink = {.base = {file_sink_line},
                  .file = file,
@@ -300,6 +347,9 @@ static void live_run_end(struct live_run *live, const struct sim_result *result,
     program_settings.shows_errors = false;
     program_end_notes(live->options.node_type);
     outcome->result = *result;
+    crash_record_own()->has_failed_run =
+        result->verdict != SIM_VERDICT_AS_EXPECTED &&
+        result->verdict != SIM_VERDICT_RUNNING;
     outcome->checkpoint = live->checkpoint;
     outcome->wall_us = wall_clock_us() - live->start_us;
     outcome->interrupted = runner_is_interrupted() &&
@@ -405,6 +455,7 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
             !sim_simulation_breaks_rule(simulation, options->rule);
     }
     describe_end(simulation, options, outcome);
+    sim_simulation_list_failures(simulation, &outcome->failures);
     return simulation;
 }
 
@@ -451,17 +502,26 @@ bool runner_run_twice(const struct sim_scenario *scenario,
     bool differs = sim_double_check_differs(check) && !outcome->interrupted &&
                    outcome->trace_error == 0 &&
                    !runner_is_ended_by_node(&outcome->result);
-    if (differs) {
+    crash_record_own()->has_failed_run |= differs;
+    if (differs && keeps_failed_nodes) {
+        sim_double_check_locate(check, difference);
+    } else if (differs) {
         sim_double_check_describe(check, difference);
     } else {
         describe_end(first, options, outcome);
     }
-    sim_double_check_free(check);
-    leaks_check(!differs && leaks_may_fail(&outcome->result));
-    if (differs && guard_record() != NULL) {
+    sim_simulation_list_failures(first, &outcome->failures);
+    bool is_kept = must_keep(first) || (keeps_failed_nodes && differs);
+    if (is_kept) {
+        keep(check, 2);
+    } else {
+        sim_double_check_free(check);
+    }
+    check_leaks(!differs && leaks_may_fail(&outcome->result));
+    if (differs && !is_kept && guard_record() != NULL) {
         /* A third run shows whether static variables may be the reason. */
-        sim_simulation_free(rerun(scenario, options->simulation, NULL,
-                                  1 + difference->step / SLICE_STEPS));
+        runner_free(rerun(scenario, options->simulation, NULL,
+                          1 + difference->step / SLICE_STEPS));
     }
     return differs;
 }
@@ -487,8 +547,8 @@ void runner_run(const struct sim_scenario *scenario,
     if (options->finds_blame) {
         find_blame(simulation, &outcome->blame);
     }
-    sim_simulation_free(simulation);
-    leaks_check(leaks_may_fail(&outcome->result));
+    runner_free(simulation);
+    check_leaks(leaks_may_fail(&outcome->result));
 }
 
 static void find_obstacles(const struct sim_simulation *simulation,
@@ -519,8 +579,8 @@ bool runner_explain(const struct sim_scenario *scenario,
         options->inspector->inspect(options->inspector, simulation,
                                     is_explained ? story : NULL);
     }
-    sim_simulation_free(simulation);
-    leaks_check(leaks_may_fail(&outcome->result));
+    runner_free(simulation);
+    check_leaks(leaks_may_fail(&outcome->result));
     return is_explained;
 }
 
@@ -545,7 +605,7 @@ bool runner_find_blame(const struct sim_scenario *scenario,
     if (repeats) {
         find_blame(simulation, &outcome->blame);
     }
-    sim_simulation_free(simulation);
+    runner_free(simulation);
     return repeats;
 }
 
@@ -568,7 +628,7 @@ void runner_find_obstacles(const struct sim_scenario *scenario,
     if (same_end(first, second) && second->n_unmet == first->n_unmet) {
         find_obstacles(simulation, outcome);
     }
-    sim_simulation_free(simulation);
+    runner_free(simulation);
 }
 
 struct sim_tables runner_find_tables(const struct sim_scenario *scenario,
@@ -591,7 +651,7 @@ struct sim_tables runner_find_tables(const struct sim_scenario *scenario,
             simulation,
             (struct sim_tables_form){SIM_TABLES_USUAL, SIM_USUAL_DECIMALS});
     }
-    sim_simulation_free(simulation);
+    runner_free(simulation);
     return tables;
 }
 
@@ -607,7 +667,7 @@ bool runner_prefix_differs(const struct sim_scenario *scenario,
     bool differs =
         !runner_is_interrupted() &&
         sim_simulation_result(simulation)->hash != outcome->checkpoint.hash;
-    sim_simulation_free(simulation);
+    runner_free(simulation);
     return differs;
 }
 
@@ -640,7 +700,7 @@ char *runner_last_steps(const struct sim_scenario *scenario,
     bool unfinished = second->verdict == SIM_VERDICT_RUNNING;
     bool repeats = same_end(first, second);
     *differs = !unfinished && !repeats && !runner_is_ended_by_node(first);
-    sim_simulation_free(simulation);
+    runner_free(simulation);
     free(kept);
     if (unfinished || !repeats) {
         free(sink.text.bytes);

@@ -10,6 +10,7 @@
 #include "sim/explain/tables.h"
 #include "sim/explain/why.h"
 #include "sim/run/double_check.h"
+#include "sim/run/failures.h"
 #include "sim/run/samples.h"
 #include "sim/simulation.h"
 #include "tools/command/cli/progress_bar.h"
@@ -70,7 +71,8 @@ struct runner_options {
 
 struct runner_outcome {
     struct sim_result result;
-    uint64_t wall_us; /* How long the run took. */
+    struct sim_failures failures; /* All that it has failed before its end. */
+    uint64_t wall_us;             /* How long the run took. */
     struct runner_checkpoint {
         uint64_t slices; /* Length, in units of 256 steps; 0: none. */
         uint64_t hash;   /* Hash of those steps. */
@@ -96,6 +98,13 @@ bool runner_is_interrupted(void); /* Returns whether Ctrl-C was pressed. */
 /* Returns whether a node ended the run: it refused its input, or is a program
  * that did not answer. That is then the failure, even if its step varies. */
 bool runner_is_ended_by_node(const struct sim_result *result);
+
+/* From now on, the nodes of a run that has not passed are never destroyed. A
+ * crash in destroy() then cannot hide that run's failure. */
+void runner_keep_failed_nodes(void);
+
+/* Frees a simulation, unless its nodes are kept. */
+void runner_free(struct sim_simulation *simulation);
 
 /* Runs the scenario. A started `bar` shows the progress, unless it is NULL. */
 void runner_run(const struct sim_scenario *scenario,

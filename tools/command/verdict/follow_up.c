@@ -30,11 +30,9 @@ struct attack_origin {
     struct rule_violation violation;
 };
 
-/* A rule that runs have broken. Only the first that a run breaks makes a
- * finding (a reported failure), but a later one may do harm. */
+/* A rule that runs have broken. */
 struct test_broken_rule {
-    /* The rule whose finding records these attacks. */
-    char finding[FAILURE_WHAT_SIZE];
+    char name[FAILURE_WHAT_SIZE];
     struct attack_origin origins[MAX_ORIGINS];
     uint32_t n_origins, n_attacked; /* Origins stored, and those attacked. */
     bool has_harmed;
@@ -67,7 +65,7 @@ static void add_origin(struct attack_origin *origins, uint32_t *count,
     }
 }
 
-/* Returns the finding of the runs that broke this rule first, or NULL. */
+/* Returns the finding of the runs that broke this rule, or NULL. */
 static struct finding *finding_of(const struct test *test, const char *rule)
 {
     for (size_t i = 0; i < test->verdict.findings.count; i++) {
@@ -80,17 +78,13 @@ static struct finding *finding_of(const struct test *test, const char *rule)
     return NULL;
 }
 
-/* Finds or adds the record of `rule`, for a run that broke `first_rule` first.
- * A rule seen only after another gets a second record once it comes first. */
-static struct test_broken_rule *
-broken_rule_of(struct test *test, const char *rule, const char *first_rule)
+/* Finds or adds the record of `rule`. */
+static struct test_broken_rule *broken_rule_of(struct test *test,
+                                               const char *rule)
 {
     for (size_t i = 0; i < test->n_broken_rules; i++) {
-        struct test_broken_rule *each = &test->broken_rules[i];
-        if (strcmp(each->origins[0].violation.rule, rule) == 0 &&
-            (strcmp(rule, first_rule) != 0 ||
-             strcmp(each->finding, rule) == 0)) {
-            return each;
+        if (strcmp(test->broken_rules[i].name, rule) == 0) {
+            return &test->broken_rules[i];
         }
     }
     test->broken_rules =
@@ -99,7 +93,7 @@ broken_rule_of(struct test *test, const char *rule, const char *first_rule)
     struct test_broken_rule *broken =
         &test->broken_rules[test->n_broken_rules++];
     *broken = (struct test_broken_rule){.n_origins = 0};
-    memcpy(broken->finding, first_rule, sizeof broken->finding);
+    memcpy(broken->name, rule, sizeof broken->name);
     return broken;
 }
 
@@ -112,14 +106,9 @@ static bool awaits_attacks(const struct test_broken_rule *broken)
 static void mark_findings(struct test *test)
 {
     for (size_t i = 0; i < test->n_broken_rules; i++) {
-        finding_of(test, test->broken_rules[i].finding)->follow_up.is_over =
-            true;
-    }
-    for (size_t i = 0; i < test->n_broken_rules; i++) {
-        if (awaits_attacks(&test->broken_rules[i])) {
-            finding_of(test, test->broken_rules[i].finding)->follow_up.is_over =
-                false;
-        }
+        const struct test_broken_rule *broken = &test->broken_rules[i];
+        finding_of(test, broken->name)->follow_up.is_over =
+            !awaits_attacks(broken);
     }
 }
 
@@ -147,8 +136,7 @@ bool test_has_first_attacks(const struct test *test)
 static bool has_origin(const struct test *test, const char *rule)
 {
     for (size_t i = 0; i < test->n_broken_rules; i++) {
-        if (strcmp(test->broken_rules[i].origins[0].violation.rule, rule) ==
-            0) {
+        if (strcmp(test->broken_rules[i].name, rule) == 0) {
             return true;
         }
     }
@@ -165,19 +153,19 @@ static bool needs_attacks(const struct test *test, const char *rule)
            !(is_old && has_origin(test, rule));
 }
 
-void test_note_broken_rules(struct test *test, const struct test_source *source,
-                            const struct outcome *outcome)
+void test_note_broken_rule(struct test *test, const struct test_source *source,
+                           const struct failed_run *run)
 {
-    const struct failed_run *failure = outcome->failure;
-    for (uint32_t i = 0; i < failure->n_rule_violations; i++) {
-        const struct rule_violation *violation = &failure->rule_violations[i];
-        if (needs_attacks(test, violation->rule)) {
+    for (uint32_t i = 0; i < run->n_rule_violations; i++) {
+        const struct rule_violation *violation = &run->rule_violations[i];
+        if (strcmp(violation->rule, run->id.rule) == 0 &&
+            needs_attacks(test, violation->rule)) {
             struct test_broken_rule *broken =
-                broken_rule_of(test, violation->rule, failure->id.rule);
+                broken_rule_of(test, violation->rule);
             add_origin(broken->origins, &broken->n_origins,
                        test->plan.target.is_program ? MAX_ORIGINS_OF_PROGRAM
                                                     : MAX_ORIGINS,
-                       source, outcome->seed, violation);
+                       source, run->seed, violation);
         }
     }
     mark_findings(test);
@@ -289,15 +277,13 @@ static bool is_other_known_cause(const struct attack_series *series,
             strcmp(identity.parts[IDENTITY_RULE], series->rule) != 0);
 }
 
-/* Takes the outcome of an attack, and returns whether to go on. Nearly every
- * attack breaks the rule again, which is not a new finding. */
+/* Takes the outcome of an attack, and returns whether to go on. */
 static bool take_attack_outcome(struct test_stage *self,
                                 const struct test_source *source,
                                 const struct outcome *outcome)
 {
     struct attack_series *series = (struct attack_series *)self;
     const struct failed_run *failure = outcome->failure;
-    struct outcome counted = *outcome;
     enum test_result result =
         failure != NULL ? test_result_of(&failure->id) : TEST_PASSED;
     for (uint32_t i = 0;
@@ -312,9 +298,8 @@ static bool take_attack_outcome(struct test_stage *self,
         series->has_harmed = true;
         series->harm = failure->id;
     }
-    counted.failure = result == TEST_DEVIATES ? NULL : outcome->failure;
     series->n_runs++;
-    test_take_run(self->test, source, &counted);
+    test_take_run(self->test, source, outcome);
     return !series->has_harmed;
 }
 
@@ -350,7 +335,7 @@ static void attack_rule(struct test *test, struct test_broken_rule *broken)
     }
     broken->has_harmed = series.has_harmed;
     struct test_follow_up *follow_up =
-        &finding_of(test, broken->finding)->follow_up;
+        &finding_of(test, broken->name)->follow_up;
     follow_up->runs += series.n_runs;
     if (series.has_harmed && follow_up->harm == NULL) {
         follow_up->harm = sim_strdup(failure_check_name(&series.harm));

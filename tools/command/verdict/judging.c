@@ -56,16 +56,16 @@ static void add_slices(struct plan_items *list, const struct test *test,
     free(schedule.slices);
 }
 
-/* That is the same test with more runs, and without shards. A test that may end
- * early counts the runs that it has made, and each other shard as this one. */
+/* That is the same test with more runs, and without shards. A test that is
+ * limited by time counts the runs that it has made, and each other shard as
+ * this one. */
 static struct plan_items wider_search(const struct tracer *self,
                                       uint64_t least_runs)
 {
     const struct test *test = ((const struct test_tracer *)self)->test;
-    uint64_t runs =
-        test->budget.runs > 0 && test->stop_after == 0
-            ? test->budget.runs
-            : test_verdict_runs(&test->verdict) * test->budget.shards;
+    uint64_t runs = test->budget.runs > 0 ? test->budget.runs
+                                          : test_verdict_runs(&test->verdict) *
+                                                test->budget.shards;
     runs = WIDER_FACTOR * sim_min(runs, UINT32_MAX);
     const struct test_budget budget = {sim_max(runs, least_runs),
                                        test->budget.first_seed, 1, 1};
@@ -94,24 +94,19 @@ static bool compares_early(const struct test *test)
            (!test->reference.is_shard || test->has_hung);
 }
 
-/* A rate may fall again, so it counts only if it can end the search. That of
- * another build also needs all the same runs. */
+/* A rate may fall again, so it counts only if it can end the search. */
 static struct criteria criteria_so_far(const struct test *test)
 {
-    bool lacks_other_runs =
-        test->reference.examiner.against != NULL &&
-        test->verdict.findings.other.runs < test_verdict_runs(&test->verdict);
     return (struct criteria){.baseline = &test->reference.baseline,
                              .rules_fail = test->verdict.rules,
-                             .skips_rates =
-                                 !compares_early(test) || lacks_other_runs,
+                             .skips_rates = !compares_early(test),
                              .accepts_all = test->reference.baseline.updates};
 }
 
 void test_judge(const struct test *test, struct finding *finding)
 {
     const struct criteria criteria = criteria_so_far(test);
-    reference_describe(&test->reference, finding,
+    reference_describe(&test->reference, &test->verdict.findings, finding,
                        test_topics[finding->example.topic].kind ==
                            TOPIC_FOLLOW_UP);
     decision_judge(&test->verdict.findings, finding, &criteria);

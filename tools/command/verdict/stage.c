@@ -34,6 +34,7 @@ struct plan_item test_item(const struct test *test,
     item.request.double_check = test_topics[source->topic].runs_twice ? 1 : 0;
     /* A failure that --allow waives is a finding too. */
     item.request.allow = (struct strvec){0};
+    item.request.excuses_deaths = test->request.allow.count > 0;
     item.request.failures = NULL;
     item.request.rules = true;
     /* An attack made this file from a scenario that was adapted already. */
@@ -105,44 +106,27 @@ static struct finding finding_of(const struct test *test,
     example->is_on_new_cluster =
         topic->kind == TOPIC_FOLLOW_UP && source->file == NULL;
 
-    const char *missing =
-        failure_missing_waiver(&failure->id, &test->request.allow);
-    if (missing != NULL) {
-        char *sentence = sim_format(FAILURE_PARTLY_WAIVED, missing);
-        add_sentence(&example->text, sentence);
-        free(sentence);
-    }
     add_sentence(&example->text, topic->note);
     test_judge(test, &finding);
     return finding;
 }
 
-/* Adds the failures that the run went on after. Returns false at one that is
- * not accepted, because what follows may only be its consequence. A shard keeps
- * that too, for an update by `merge`. */
-static bool take_survived(struct test *test, const struct test_source *source,
-                          const struct outcome *outcome, const char *faults)
+/* Returns whether a broken rule is a finding. Nearly every attack breaks its
+ * rule again, and a run that has ended in a failure cannot be attacked. */
+static bool counts_rule(const struct test *test,
+                        const struct test_source *source,
+                        const struct failed_run *run)
 {
-    bool is_accepted = true;
-    bool is_shard = test->budget.shards > 1;
-    for (size_t i = 0; i < outcome->n_survived && (is_accepted || is_shard);
-         i++) {
-        struct finding finding =
-            finding_of(test, source, &outcome->survived[i], faults);
-        is_accepted = is_accepted && !finding.fails;
-        findings_add(&test->verdict.findings, finding);
-    }
-    return is_accepted || is_shard;
+    return test_topics[source->topic].kind != TOPIC_FOLLOW_UP &&
+           (!run->is_behind_end || test->verdict.rules ||
+            reference_is_given(&test->reference));
 }
 
-/* Adds the failure that has ended a run, and returns whether it says nothing
- * new. */
-static bool take_failure(struct test *test, const struct test_source *source,
-                         const struct outcome *outcome, const char *faults)
+/* Adds the finding, and returns whether it says nothing new. */
+static bool take_finding(struct test *test, struct finding finding)
 {
     struct test_verdict *verdict = &test->verdict;
-    const struct failure *id = &outcome->failure->id;
-    struct finding finding = finding_of(test, source, outcome->failure, faults);
+    const struct failure *id = &finding.id;
 
     /* Each further run might wait as long for the same step. */
     bool step_hangs = failure_is_hung_program(id) ||
@@ -154,15 +138,38 @@ static bool take_failure(struct test *test, const struct test_source *source,
 
     size_t n_before = verdict->findings.count;
     findings_add(&verdict->findings, finding);
-    /* A run goes on after a broken rule, and can still find more. */
-    if (finding.result == TEST_DEVIATES) {
-        test_note_broken_rules(test, source, outcome);
-        return false;
-    }
     /* The rate of a known cause holds only if its scenarios keep their share of
      * the runs. */
     return verdict->findings.count == n_before &&
            (!finding.may_be_old || finding.fails);
+}
+
+/* Adds the run's failures, except those that may only follow from one that
+ * fails. A shard keeps those too, for an update by `merge`. Returns whether the
+ * run has ended in a failure that says nothing new. */
+static bool take_failures(struct test *test, const struct test_source *source,
+                          const struct outcome *outcome, const char *faults)
+{
+    bool keeps_all =
+        test->budget.shards > 1 && reference_is_given(&test->reference);
+    bool is_repeat = false;
+    const struct failed_run *failing = NULL;
+    const struct failed_run *run;
+    for (size_t i = 0; (run = outcome_failure_at(outcome, i)) != NULL; i++) {
+        bool is_rule = run->id.rule[0] != '\0';
+        if ((failing != NULL && outcome_may_follow(failing, run)) ||
+            (is_rule && !counts_rule(test, source, run))) {
+            continue;
+        }
+        struct finding finding = finding_of(test, source, run, faults);
+        failing = finding.fails && !keeps_all ? run : failing;
+        bool is_old_news = take_finding(test, finding);
+        is_repeat |= is_old_news && run == outcome->failure && !is_rule;
+        if (is_rule && !run->is_behind_end) {
+            test_note_broken_rule(test, source, run);
+        }
+    }
+    return is_repeat;
 }
 
 static void note_for_reference(struct test *test,
@@ -214,13 +221,9 @@ void test_take_run(struct test *test, const struct test_source *source,
                                   &test->plan.entries[source->entry].scenario),
                   outcome->seed)
             : NULL;
-    bool is_repeat = false;
-    if (take_survived(test, source, outcome, faults)) {
-        if (outcome->failure != NULL) {
-            is_repeat = take_failure(test, source, outcome, faults);
-        } else if (outcome->n_survived == 0) {
-            test_note_unsynced(test, source, outcome);
-        }
+    bool is_repeat = take_failures(test, source, outcome, faults);
+    if (outcome_failure_at(outcome, 0) == NULL) {
+        test_note_unsynced(test, source, outcome);
     }
     *repeats = is_repeat ? *repeats + 1 : 0;
     free(faults);

@@ -52,10 +52,10 @@ struct plan_item test_item(const struct test *test,
 void test_take_run(struct test *test, const struct test_source *source,
                    const struct outcome *outcome);
 
-/* Notes the rules that a run has broken, so that they are attacked later. The
- * verdict must already count the run as one that broke a rule. */
-void test_note_broken_rules(struct test *test, const struct test_source *source,
-                            const struct outcome *outcome);
+/* Notes a broken rule, so that it is attacked later. The verdict must already
+ * have its finding. */
+void test_note_broken_rule(struct test *test, const struct test_source *source,
+                           const struct failed_run *run);
 
 /* Notes a run that passed although a node did not fsync a folder. The run is
  * later repeated on a disk that keeps only what POSIX guarantees. */

@@ -272,7 +272,7 @@ static enum exit_code write_page_safely(struct view *view, const char *path)
 {
     const struct subject *subject = &view->subject;
     struct page_work work = {
-        {write_page, &subject->artifact.failure}, view, path, NULL};
+        {write_page, &subject->artifact.failure, true}, view, path, NULL};
     struct death death;
     struct death again;
     char text[DEATH_TEXT_SIZE];

@@ -683,6 +683,7 @@ static enum exit_code explain_in_child(struct explanation *explanation)
     struct death death;
     enum exit_code code;
     explanation->base.repeats = &artifact->failure;
+    explanation->base.needs_failure = true;
     if (isolation_run(&explanation->base, &code, &death)) {
         return code;
     }

@@ -69,7 +69,8 @@ static const struct help_line about_rules[] = {
     {NULL, "A rule says what a correct node does in a single step. With "
            "--rules, or \"keeps_rules\": true in \"expect\", a run fails under "
            "the name of the first rule about safety that a node breaks, even "
-           "if no property is violated. 'raftsim explain' also points out "
+           "if no property is violated. Each other rule that the run breaks "
+           "needs a waiver of its own. 'raftsim explain' also points out "
            "broken rules about availability."},
     {NULL, "A rule is off for a node if raftsim cannot see whether the node "
            "keeps it. The properties are still checked. Each rule below names "

@@ -28,6 +28,7 @@
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/debug.h"
 #include "tools/command/failure/failure.h"
+#include "tools/command/failure/failures.h"
 #include "tools/command/failure/guilty_place.h"
 #include "tools/command/failure/isolation.h"
 #include "tools/command/failure/post_mortem.h"
@@ -44,6 +45,7 @@
 #include "tools/command/runner/request.h"
 #include "tools/command/runner/runner.h"
 #include "tools/command/runner/tail.h"
+#include "tools/command/subcommands/replay/rule_test.h"
 
 struct replayer {
     struct run_request request;   /* Options shared with `raftsim run`. */
@@ -53,7 +55,8 @@ struct replayer {
     struct debug_request debug;   /* --debug and --step. */
     uint32_t n_workers;           /* --jobs. */
     bool is_brief;                /* Print only whether each still fails. */
-    uint64_t *counts; /* Files per replay_state, in shared memory. */
+    uint64_t *counts;            /* Files per replay_state, in shared memory. */
+    struct rule_test *rule_test; /* It is in shared memory too. */
 };
 
 static const struct option_row options[] = {
@@ -170,6 +173,15 @@ static void search_and_count(const struct replayer *replaying, const char *path,
                                                  : dirname(copy),
                   &bar, replay);
     free(copy);
+    if (replay_state(replay) == REPLAY_STATE_FIXED && replay->search.runs > 0 &&
+        replay->root_cause.rule[0] != '\0') {
+        replay->is_broken_in_test = rule_test_finds(
+            replaying->rule_test, replaying->program, &replaying->runner,
+            replay->root_cause.rule, &artifact->place);
+        if (runner_is_interrupted() || replaying->rule_test->has_error) {
+            replay->end = REPLAY_INTERRUPTED;
+        }
+    }
     replay->is_strict = replaying->is_strict;
     if (!program_is_refused(replaying->runner.simulation.node_type)) {
         replaying->counts[replay_state(replay)]++;
@@ -227,13 +239,19 @@ static enum exit_code replay_artifact(struct replayer *replaying,
     if (report.differs && !replay.differs) {
         replay_set_differs(artifact, &outcome.result, &replay);
     }
+    struct failures failures = {.count = 0};
+    failures_add_run(&failures, &outcome, report.differs, NULL);
+    report.failures = &failures;
     tail_clear(&tail);
     replay_compare_place(artifact, &replaying->runner, &outcome, &replay);
     search_and_count(replaying, path, artifact, &replay);
     enum exit_code code = EXIT_BAD_INPUT;
     if (!program_report_refusal(replaying->runner.simulation.node_type)) {
         print_report(replaying, path, artifact, &replay, &report);
-        code = report_exit_code(&report);
+        bool is_unconfirmed = replay.end == REPLAY_INTERRUPTED &&
+                              replaying->rule_test->has_error &&
+                              !runner_is_interrupted();
+        code = is_unconfirmed ? EXIT_BAD_INPUT : report_exit_code(&report);
     }
     sim_expectations_clear(&expectations);
     free(report.last_steps);
@@ -263,7 +281,7 @@ static enum exit_code replay_isolated(struct replayer *replaying,
                                       const char *path)
 {
     struct replay_work work = {
-        {replay_in_child, &artifact->failure}, replaying, artifact, path};
+        {replay_in_child, &artifact->failure, true}, replaying, artifact, path};
     struct replay replay = {.has_recording = false};
     struct death death;
     enum exit_code code;
@@ -394,6 +412,7 @@ static enum exit_code replay_all(const struct command_line *line)
         }
     }
     replaying->counts = child_share(shared);
+    replaying->rule_test = child_share(sizeof *replaying->rule_test);
     for (size_t i = 0; i < files.count && code != EXIT_INTERRUPTED; i++) {
         if (replaying->is_brief) {
             terminal_hang(stdout, TERMINAL_TITLE, files.items[i], 0, UINT_MAX);
@@ -413,6 +432,7 @@ static enum exit_code replay_all(const struct command_line *line)
         print_totals(replaying, files.count);
     }
     child_unshare(replaying->counts, shared);
+    child_unshare(replaying->rule_test, sizeof *replaying->rule_test);
     strvec_free(&files);
     return code;
 }

@@ -29,7 +29,8 @@ static const struct help_line results[] = {
      "step and does "
      "not fail, and neither does any run of the search. A failure is also "
      "fixed if the run made all recorded steps without failing, and no run of "
-     "the search failed."},
+     "the search failed. If the failure broke a rule, a short "
+     "'raftsim test' must not break it in the same function either."},
     {NULL,
      "If the run takes another way, the file's rate can still show a fix. "
      "'test' counts how many other seeds show the defect when it saves a "

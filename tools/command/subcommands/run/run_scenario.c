@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/memory.h"
 #include "sim/base/remarks.h"
 #include "sim/base/text.h"
 #include "sim/check/checks.h"
@@ -21,6 +22,7 @@
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/failure.h"
+#include "tools/command/failure/failures.h"
 #include "tools/command/failure/regression.h"
 #include "tools/command/load/line_counters.h"
 #include "tools/command/process/crash_record.h"
@@ -121,6 +123,7 @@ struct one_run {
     struct runner_options options;
     struct runner_outcome outcome;
     struct sim_difference difference;
+    struct failures *failures; /* Owned; NULL if there is none. */
     struct sim_remarks remarks;
     struct sim_expectations expectations;
     struct sim_samples samples;
@@ -165,6 +168,7 @@ static void one_run_clear(struct one_run *one)
     sim_tables_clear(&one->tables);
     free(one->report.last_steps);
     sim_difference_clear(&one->difference);
+    free(one->failures);
     sim_remarks_clear(&one->remarks);
     sim_expectations_clear(&one->expectations);
     sim_samples_clear(&one->samples);
@@ -217,23 +221,50 @@ static bool make_run(struct run *run, struct one_run *one)
     return one->outcome.trace_error == 0;
 }
 
-static void apply_waivers(const struct run *run, struct report *report,
-                          struct sim_remarks *remarks)
+/* Lists the run's failures, and waives it if --allow names each of them. */
+static void apply_waivers(const struct run *run, struct one_run *one)
 {
-    const struct sim_result *result = &report->outcome->result;
-    struct failure failure;
-    failure_of(&failure, result, report->differs);
-    report->is_allowed = failure_is_allowed(&failure, &run->request.allow);
-    report->missing_waiver =
-        failure_missing_waiver(&failure, &run->request.allow);
-    if (!report->is_allowed) {
+    struct report *report = &one->report;
+    if (failure_type_of(&one->outcome.result) == FAILURE_NONE &&
+        !report->differs) {
         return;
     }
+    free(one->failures);
+    one->failures = sim_calloc(1, sizeof *one->failures);
+    failures_add_run(one->failures, &one->outcome, report->differs,
+                     &run->request.allow);
+    report->failures = one->failures;
+    report->is_allowed = one->failures->count > 0 &&
+                         failures_first_failing(one->failures) == NULL;
+}
 
-    failure_remark_allowed(&failure, remarks);
+static bool is_failure_of_its_own(const struct runner_outcome *outcome,
+                                  const char *rule)
+{
+    for (uint32_t i = 0; i < outcome->failures.n_rules; i++) {
+        if (strcmp(outcome->failures.rules[i].rule, rule) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void remark_waivers(struct one_run *one)
+{
+    const struct sim_result *result = &one->outcome.result;
+    for (size_t i = 0; i < one->failures->count; i++) {
+        /* A sweep counts the runs that waivers end by these remarks. */
+        const struct failure *id = &one->failures->items[i].id;
+        if (i == 0 || id->type == FAILURE_EXPECTATION) {
+            failure_remark_allowed(id, &one->remarks);
+        }
+    }
     for (uint32_t i = 0; result->violated && i < result->n_breaches; i++) {
-        sim_remarks_add(remarks, SIM_REMARK_COVERED, result->breaches[i].rule,
-                        "was broken in a run whose violation is waived");
+        if (!is_failure_of_its_own(&one->outcome, result->breaches[i].rule)) {
+            sim_remarks_add(&one->remarks, SIM_REMARK_COVERED,
+                            result->breaches[i].rule,
+                            "was broken in a run whose violation is waived");
+        }
     }
 }
 
@@ -272,7 +303,10 @@ static void judge_run(struct run *run, struct one_run *one,
     report->unmet_needs =
         other_rafts_unmet(text, one->options.simulation.node_type);
     remark_unmet_needs(report->unmet_needs, &one->remarks);
-    apply_waivers(run, report, &one->remarks);
+    apply_waivers(run, one);
+    if (report->is_allowed) {
+        remark_waivers(one);
+    }
     if (run->remarks != NULL && check_to_survive(run, report) == 0) {
         remark_counts_add_run(run->remarks, &one->remarks,
                               one->options.simulation.seed);
@@ -467,6 +501,9 @@ static enum exit_code run_once(struct run *run, const char *path,
     if (make_run(run, &one)) {
         judge_run(run, &one, text);
         repeat_failure(run, &one);
+        if (one.report.differs) { /* Only a repetition may have shown that. */
+            apply_waivers(run, &one);
+        }
         if (!program_report_refusal(one.options.simulation.node_type)) {
             *survived = report_run(run, &one, text);
             code = report_exit_code(&one.report);

@@ -79,12 +79,6 @@ static void free_corpus_file(struct sweep_corpus_file *old)
     free(old->was);
 }
 
-/* Returns whether the run may have failed more checks than its file names. */
-static bool may_fail_more(const struct failure *failure)
-{
-    return failure->type == FAILURE_VIOLATION || failure->rule[0] != '\0';
-}
-
 bool sweep__read_corpus(struct sweep *sweep)
 {
     const struct sweep_options *options = &sweep->options;
@@ -104,7 +98,8 @@ bool sweep__read_corpus(struct sweep *sweep)
             .name = sim_strdup(names.items[i]),
             .path = sim_format("%s/%s", folder, names.items[i])};
         good = read_corpus_file(options, &old) && good;
-        if (good && !may_fail_more(&old.failure) &&
+        /* Any other replay may show a failure that is not waived. */
+        if (good && failure_is_hang(&old.failure) &&
             failure_is_allowed(&old.failure, &options->request.allow)) {
             fprintf(options->out,
                     "corpus, %s: not replayed, because it is waived by "
@@ -132,13 +127,17 @@ struct replayer {
     struct sweep *sweep;
 };
 
-/* Returns whether the saved failure and that of its replay are both waived. */
-static bool is_waived(const struct sweep_corpus_file *old,
-                      const struct outcome *outcome, const struct strvec *allow)
+/* Returns the replay's first failure that is not waived, or NULL. */
+static const struct failed_run *first_failing(const struct outcome *outcome,
+                                              const struct strvec *allow)
 {
-    return failure_is_allowed(&old->failure, allow) &&
-           (outcome->failure == NULL ||
-            failure_is_allowed(&outcome->failure->id, allow));
+    const struct failed_run *run;
+    for (size_t i = 0; (run = outcome_failure_at(outcome, i)) != NULL; i++) {
+        if (!failure_is_allowed(&run->id, allow)) {
+            return run;
+        }
+    }
+    return NULL;
 }
 
 static void report_replay(struct plan *self, const struct plan_batch *batch,
@@ -151,7 +150,9 @@ static void report_replay(struct plan *self, const struct plan_batch *batch,
         return;
     }
     progress_bar_clear(&driver->bar);
-    if (is_waived(old, outcome, &sweep->options.request.allow)) {
+    const struct strvec *allow = &sweep->options.request.allow;
+    const struct failed_run *failing = first_failing(outcome, allow);
+    if (failing == NULL && failure_is_allowed(&old->failure, allow)) {
         fprintf(sweep->options.out,
                 "corpus, %s: not counted, because it is waived by --allow\n",
                 old->name);
@@ -172,10 +173,13 @@ static void report_replay(struct plan *self, const struct plan_batch *batch,
         kept.replay.end = replay_end_of(&kept.run.id, &old->failure);
     }
     sweep_kept_print(&kept, sweep->options.out);
-    const char *missing =
-        failure_missing_waiver(&kept.run.id, &sweep->options.request.allow);
-    if (missing != NULL) {
-        fprintf(sweep->options.out, "    " FAILURE_PARTLY_WAIVED "\n", missing);
+    if (failing != NULL &&
+        failure_is_allowed(&outcome_failure_at(outcome, 0)->id, allow)) {
+        fprintf(
+            sweep->options.out,
+            "    That is waived, but the run also fails the check %s, which "
+            "is not.\n",
+            failure_check_name(&failing->id));
     }
     fflush(sweep->options.out);
     sweep_corpus_add(&sweep->report.corpus, kept);

@@ -75,7 +75,7 @@ void sweep_list_late_failures(struct sweep_report *report)
         const struct failed_run *run = &finding->example.run;
         struct sweep_scenario *scenario =
             &report->scenarios[finding->example.topic];
-        if (!finding->fails || finding->is_witness ||
+        if (!finding->fails ||
             sweep_scenario_failure(scenario, run->seed) != NULL) {
             continue;
         }
@@ -96,7 +96,9 @@ uint64_t sweep_unlisted_runs(const struct sweep_report *report,
     uint64_t runs = 0;
     for (size_t i = 0; i < report->findings.count; i++) {
         const struct finding *finding = &report->findings.items[i];
-        if (!finding_is_known(finding) || !finding->example.run.is_survived) {
+        const struct failed_run *run = &finding->example.run;
+        if (!finding->is_allowed ||
+            !(run->is_survived || run->is_secondary || run->is_behind_end)) {
             runs += finding->runs[scenario];
         }
     }
@@ -127,11 +129,7 @@ static void print_cause(const struct findings *findings,
         char *identity = identity_describe(&cause->identity);
         const struct failed_run *run = &cause->example.run;
         fprintf(out, "    Cause: %s\n", identity);
-        if (!cause->is_witness) {
-            fprintf(out, "    Repeat: %s\n", run->repro_command);
-        } else if (run->saved_path != NULL) {
-            fprintf(out, "    Saved in %s\n", run->saved_path);
-        }
+        fprintf(out, "    Repeat: %s\n", run->repro_command);
         free(identity);
     }
 }

@@ -107,20 +107,17 @@ static char *repeat_of(const struct sweep_options *options, const char *path,
     struct run_request single =
         run_request_single(&options->request, failure->seed, twice);
     memcpy(single.draws, failure->draws, DRAWS_SIZE);
-    single.continuation = failure->continuation;
+    failed_run_aim(failure, &single);
     return run_request_command(&single, options->program, "run", path);
 }
 
 static struct criteria criteria_so_far(const struct sweep *sweep)
 {
     const struct baseline *baseline = &sweep->options.reference->baseline;
-    const struct other_build *other = &sweep->report.findings.other;
-    /* A rate needs all shards, and all the same runs of the other build. */
-    bool lacks_other_runs =
-        other->node != NULL && other->runs < sweep_report_runs(&sweep->report);
     return (struct criteria){
         baseline, .is_sweep = true,
-        .skips_rates = sweep->options.reference->is_shard || lacks_other_runs,
+        .skips_rates =
+            sweep->options.reference->is_shard, /* It needs them all. */
         .accepts_all = baseline->updates};
 }
 
@@ -148,15 +145,18 @@ static bool add_finding(struct sweep *sweep, size_t item,
     failed_run_set(&finding.example.run.repro_command,
                    repeat_of(&sweep->options, path, failure));
     const struct criteria criteria = criteria_so_far(sweep);
-    reference_describe(sweep->options.reference, &finding, false);
+    finding.is_allowed =
+        failure_is_allowed(&failure->id, &sweep->options.request.allow);
+    reference_describe(sweep->options.reference, &sweep->report.findings,
+                       &finding, false);
     decision_judge(&sweep->report.findings, &finding, &criteria);
     findings_add(&sweep->report.findings, finding);
     return finding.fails;
 }
 
-/* Returns the run's first failure that is new, or NULL. The later ones
- * may only follow from it, so just a shard counts them, for an update by
- * `merge`. */
+/* Adds the run's failures, except those that may only follow from a new one. A
+ * shard keeps those too, for an update by `merge`. Returns the first that is
+ * new, or NULL. A secondary one needs a run of its own, and is listed later. */
 static const struct failed_run *new_failure_of(struct sweep *sweep, size_t item,
                                                const struct outcome *outcome)
 {
@@ -164,16 +164,15 @@ static const struct failed_run *new_failure_of(struct sweep *sweep, size_t item,
         return outcome->failure;
     }
     const struct failed_run *first = NULL;
+    const struct failed_run *run;
     bool is_shard = sweep->report.shards.count > 1;
-    for (size_t i = 0; i <= outcome->n_survived && (first == NULL || is_shard);
-         i++) {
-        const struct failed_run *failure = outcome_failure_at(outcome, i);
-        if (failure != NULL && add_finding(sweep, item, failure) &&
-            first == NULL) {
-            first = failure;
+    for (size_t i = 0; (run = outcome_failure_at(outcome, i)) != NULL; i++) {
+        if ((first == NULL || is_shard || !outcome_may_follow(first, run)) &&
+            add_finding(sweep, item, run) && first == NULL) {
+            first = run;
         }
     }
-    return first;
+    return first != NULL && first->is_secondary ? NULL : first;
 }
 
 static void take_failure(struct sweeper *sweeper, size_t item,

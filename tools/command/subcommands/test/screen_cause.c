@@ -65,8 +65,8 @@ char *test_repeat_command(const struct test_verdict *verdict,
     const struct finding_example *example = &finding->example;
     struct run_request request = {.node = verdict->node};
     uint32_t topic = example->topic;
-    if (finding->is_witness || (test_topics[topic].kind == TOPIC_FOLLOW_UP &&
-                                !example->is_on_new_cluster)) {
+    if (test_topics[topic].kind == TOPIC_FOLLOW_UP &&
+        !example->is_on_new_cluster) {
         return example->run.saved_path != NULL
                    ? run_request_command(&request, program, "replay",
                                          example->run.saved_path)
@@ -75,7 +75,7 @@ char *test_repeat_command(const struct test_verdict *verdict,
     request = run_request_single(&request, example->run.seed,
                                  finding->id.type == FAILURE_NOT_REPEATABLE);
     request.set = verdict->set;
-    request.continuation = example->run.continuation;
+    failed_run_aim(&example->run, &request);
     request.rules = finding->result == TEST_DEVIATES;
     request.portable = true;
     request.election_timeout_us = verdict->election_timeout_us;
