@@ -114,7 +114,7 @@ Without -g, it has its functions.
   => callback(node);
   In step 11, node 2 uses a null pointer:
   => callback(node);
-  $ with run s.json --json | members kind site function
+  $ with run s.json --json | without_list | members kind site function
   "kind":"killed by SIGSEGV"
   "site":"crash in call_null@u.c:N"
   "function":"call_null"
@@ -171,7 +171,7 @@ Earlier releases saved no site.
   $ build; export UNRULY=die
   $ for seed in 1 2 3 4; do
   >   with shrink s.json --seed $seed --runs 60 --time 10m -o small-$seed.json >/dev/null
-  >   for run in "s.json --seed $seed" small-$seed.json; do raftsim run $run --json --node ./u.so; done | members site | uniq -c | awk '{ print $1 }'
+  >   for run in "s.json --seed $seed" small-$seed.json; do raftsim run $run --json --node ./u.so; done | without_list | members site | uniq -c | awk '{ print $1 }'
   > done
   2
   2
@@ -208,7 +208,7 @@ Earlier releases saved no site.
   $ [ "$(uname -m)" = x86_64 ] || exit 80
   $ sed -i 's/return node->id > 0;/for (volatile int i = 0; i < 5000; i++) {} puts("up"); &/' u.c; build
   $ for try in 1 2 3; do
-  >   RAFTSIM_STEP_SECONDS=1 UNRULY=spin with run s.json --json | members site function | xargs
+  >   RAFTSIM_STEP_SECONDS=1 UNRULY=spin with run s.json --json | without_list | members site function | xargs
   > done | uniq
   site:hang in spin function:spin function:misbehave function:step
   [3]

@@ -128,7 +128,7 @@ builds the toy Raft in that way.
   The majority stalls while a minority is faulty
   with node 1 down and a majority working, node 2 leads, but no new command was committed
   The majority stalls while a minority is faulty
-  $ raftsim run raftsim-failures/shrunk/*.json --node ./toy.so --json | members check
+  $ raftsim run raftsim-failures/shrunk/*.json --node ./toy.so --json | without_list | members check
   "check":"progress.minority_not_tolerated"
   "check":"progress.minority_not_tolerated"
   [1]

@@ -140,8 +140,8 @@ A run that breaks a rule and misses an expectation needs both waivers.
   PASSED
   $ raftsim test --node ./my.so --rules --runs 60 --no-shrink --allow majority_elects --json r.json -q >out
   [1]
-  $ grep -o 'also fails the check [a-z_]*' r.json | sort -u
-  also fails the check higher_term_wins
+  $ python3 -c 'import json; print(*{f["check"] for f in json.load(open("r.json"))["findings"] if not f["allowed"]} & {"higher_term_wins", "majority_elects"})'
+  higher_term_wins
 
 A saved failure names only the first rule, so a corpus has to replay it.
 

@@ -69,6 +69,11 @@ members() { # KEY...
     pick -o "\"(${keys// /|})\":(\"[^\"]*\"|[-0-9a-z]+)"
 }
 
+# Takes the list "failures" out of a run's JSON, because it repeats "failure".
+without_list() {
+    sed -E 's/"failures":\[(\{("([^"\\]|\\.)*"|[^}"])*\},?)*\],?//'
+}
+
 # Prints why the build leaves a part out; nothing if it does not.
 left_out() { # PURPOSE
     sed -n "s/^$1|[^|]*|//p" ../build/left-out.txt

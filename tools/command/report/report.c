@@ -30,13 +30,16 @@ static bool is_excused(const struct report *report)
     const struct failures *all = report->failures;
     struct failure whole;
     failure_of(&whole, &report->outcome->result, report->differs);
+    if (report->outcome->failures.is_violation_expected && !report->differs) {
+        return true;
+    }
+    /* That is the first failure, unless the run is named after a rule. */
     for (size_t i = 0; i < all->count; i++) {
-        const struct failure_item *item = &all->items[i];
-        if (item->is_allowed && (i == 0 || failure_equal(&item->id, &whole))) {
-            return true;
+        if (strcmp(all->items[i].id.rule, whole.rule) == 0) {
+            return all->items[i].is_allowed;
         }
     }
-    return report->outcome->failures.is_violation_expected && !report->differs;
+    return false;
 }
 
 /* Returns the failure that fails the run behind an excused one, or NULL. */
