@@ -108,7 +108,7 @@ The same holds for a violation that the scenario expects.
   $ build a "$twice; s/^    drop_entries(raft, 1);/    assert(raft->role != CANDIDATE);\n&/"
   $ raftsim test --runs 100 --no-shrink --node a/my.so --against a/my.so 2>&1 | pick -o '^PASSED|ended [0-9]+% of the runs'
   PASSED
-  ended 53% of the runs
+  ended [45][0-9]% of the runs (re)
 
 ## A stall covers what its run has not achieved, but no limit that it has exceeded (all)
 

@@ -144,13 +144,14 @@ static enum exit_code examine(struct isolated_work *work)
 enum exit_code explain_step(const struct subject *subject, uint64_t step,
                             bool all)
 {
-    struct examination self = {.work = {examine, &subject->artifact.failure},
-                               .sink = {take_lines},
-                               .watcher = {end_step},
-                               .inspector = {take_state},
-                               .subject = subject,
-                               .step = step,
-                               .all = all};
+    struct examination self = {
+        .work = {examine, .repeats = &subject->artifact.failure},
+        .sink = {take_lines},
+        .watcher = {end_step},
+        .inspector = {take_state},
+        .subject = subject,
+        .step = step,
+        .all = all};
     if (!isolation_is_needed_for(&subject->artifact, &subject->runner)) {
         return examine(&self.work);
     }

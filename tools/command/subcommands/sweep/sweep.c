@@ -15,6 +15,7 @@
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/duplicates.h"
+#include "tools/command/failure/failure.h"
 #include "tools/command/jobs/outcome.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/runner/batches.h"

@@ -12,6 +12,7 @@
 #include "tools/command/causes/known.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
+#include "tools/command/failure/failed_run.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/report/wording.h"
 #include "tools/command/runner/request.h"
