@@ -457,6 +457,12 @@ Here, the attack that does the harm continues a run, and so is not a shipped sce
   FAILED
   [1]
 
+Reports count the runs in which only the other build has a failure, and `merge` adds them up.
+
+  $ for k in 1 2; do raftsim sweep s.json --seeds 1..15 --shard $k/2 --node first/my.so --against both/my.so --json r$k >out 2>&1; done
+  $ raftsim merge r1 r2 --json r >out; show r "r['against']['runs'], [tally['runs'] for tally in r['against']['only_there']]"
+  15 [15]
+
 The other build's runs that miss both count in the rate of each.
 
   $ build sometimes "$(late 230000 900000)"; build repaired "$(late 230000 0); $jitter"

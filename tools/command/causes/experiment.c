@@ -221,9 +221,10 @@ static bool may_vary(const struct experiment *self,
 static void accept_stall_of_old_kind(const struct experiment *self,
                                      struct finding *finding)
 {
-    finding->other.is_found |=
-        may_vary(self, finding) &&
-        other_build_has_stall(&self->findings->other, &finding->example.run);
+    if (!finding->other.is_found && may_vary(self, finding) &&
+        other_build_has_stall(&self->findings->other, &finding->example.run)) {
+        finding->other.is_found = finding->other.is_rare_stall = true;
+    }
 }
 
 /* --- runs ----------------------------------------------------------------- */

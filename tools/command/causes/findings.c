@@ -338,6 +338,7 @@ static void join(struct finding *there, struct finding *finding)
     there->other.is_checked |= finding->other.is_checked;
     there->other.is_searched |= finding->other.is_searched;
     there->other.is_found |= finding->other.is_found;
+    there->other.is_rare_stall |= finding->other.is_rare_stall;
     there->other.is_alike &= finding->other.is_alike;
     if (identity_fits(&there->identity, &finding->identity)) {
         there->identity = finding->identity;

@@ -114,12 +114,13 @@ struct finding_in_other {
     uint64_t sample; /* If it is not 0, it needs an experiment of its own. */
     struct paired_runs own; /* All zero until that has been made. */
     bool has_risen;         /* It is clearly more frequent in this build. */
-    bool is_alike;    /* That build fails alike in each of these very runs. */
-    bool is_found;    /* That build has shown its cause in any run. */
-    bool is_searched; /* The search for that is over. */
-    bool is_checked;  /* A whole run there was checked for each rule that can be
-                         checked here. */
-    uint64_t n_runs;  /* All that it has made. The decision sets this. */
+    bool is_alike;      /* That build fails alike in each of these very runs. */
+    bool is_found;      /* That build has shown its cause in any run. */
+    bool is_rare_stall; /* It is found only by the kind of its stall. */
+    bool is_searched;   /* The search for that is over. */
+    bool is_checked; /* A whole run there was checked for each rule that can be
+                        checked here. */
+    uint64_t n_runs; /* All that it has made. The decision sets this. */
 };
 
 /* All runs that failed in the same way. */

@@ -80,6 +80,7 @@ static const struct field other_fields[] = {
      FIELD_IF_SET},
     {"own_here", FIELD_NUMBER, FINDING_AT(other.own.here), FIELD_IF_SET},
     {"own_there", FIELD_NUMBER, FINDING_AT(other.own.there), FIELD_IF_SET},
+    {"rare_stall", FIELD_FLAG, FINDING_AT(other.is_rare_stall), FIELD_IF_SET},
     {"sample", FIELD_NUMBER, FINDING_AT(other.sample), FIELD_IF_SET},
     {"risen", FIELD_FLAG, FINDING_AT(other.has_risen), FIELD_IF_SET},
     {"checked", FIELD_FLAG, FINDING_AT(other.is_checked), FIELD_IF_SET},
@@ -138,7 +139,7 @@ static void read_former_evidence(struct finding *finding, const cJSON *item)
         finding->example.run.examined.comparison = COMPARISON_DIFFERENT;
         other->has_risen = true;
     }
-    other->is_found |= cJSON_IsTrue(json_member(against, "rare_stall"));
+    other->is_found |= other->is_rare_stall;
     other->has_risen |= against != NULL && strcmp(standing, "risen") == 0;
     finding->is_of_whole_runs = finding->may_be_old;
 }

@@ -4,6 +4,7 @@
 #define TOOLS_CAUSES_OTHER_BUILD_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 #include "sim/base/json_write.h"
@@ -12,14 +13,27 @@
 #include "tools/command/failure/failed_run.h"
 #include "tools/command/jobs/outcome.h"
 
+/* The runs in which only the other build fails with this identity_signature().
+ * Reports have them, but no verdict depends on them. */
+struct other_tally {
+    uint64_t signature, runs;
+    char *title; /* Owned; NULL if it is waived or does no harm. */
+};
+
 /* All zero means that there is no other build. */
 struct other_build {
     char *node;            /* The value of --against. */
     uint64_t runs;         /* How many of the failed runs it has made too. */
     uint64_t further_runs; /* Those that it has made besides. */
+    struct other_tally *tallies; /* They cover `runs`; ordered by signature. */
+    size_t n_tallies, capacity;
     struct strvec broken_rules; /* Sorted. */
     struct strvec stall_kinds;  /* Reports do not have these. */
 };
+
+/* Adds runs to a tally. `title` may be NULL, and is copied. */
+void other_build_count(struct other_build *other, uint64_t signature,
+                       uint64_t runs, const char *title);
 
 /* Notes the rules that one of its runs has broken, and the kind of its stall.
  */

@@ -194,6 +194,39 @@ void reference_prepare(const struct reference *reference,
     }
 }
 
+static bool has_signature(const struct outcome *outcome, uint64_t signature)
+{
+    const struct failed_run *run;
+    for (size_t i = 0; (run = outcome_failure_at(outcome, i)) != NULL; i++) {
+        if (identity_signature(run) == signature) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Counts the other build's failures that this build's run ended without. */
+static void count_only_there(const struct reference *reference,
+                             const struct outcome *here,
+                             struct other_build *other)
+{
+    const struct failed_run *run;
+    for (size_t i = 0; (run = outcome_failure_at(here->other, i)) != NULL;
+         i++) {
+        uint64_t signature = identity_signature(run);
+        if (outcome_ends_early(here) || has_signature(here, signature)) {
+            continue;
+        }
+        struct finding finding = finding_of_run(run, "", 0, 1);
+        bool does_harm = run->id.type != FAILURE_EXPECTATION &&
+                         finding.result != TEST_DEVIATES &&
+                         !failure_is_allowed(&run->id, reference->allow);
+        other_build_count(other, signature, 1,
+                          does_harm ? finding_title(&finding) : NULL);
+        finding_free(&finding);
+    }
+}
+
 void reference_note_run(struct reference *reference, struct findings *findings,
                         const struct plan_item *item,
                         const struct outcome *outcome)
@@ -210,6 +243,7 @@ void reference_note_run(struct reference *reference, struct findings *findings,
     if (outcome->other != NULL) {
         findings->other.runs++;
         other_build_note(&findings->other, outcome->other);
+        count_only_there(reference, outcome, &findings->other);
     }
 }
 
