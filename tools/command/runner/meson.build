@@ -3,6 +3,7 @@ command_sources += files(
   'changes.c',
   'death.c',
   'draws.c',
+  'file_sink.c',
   'guide.c',
   'key_path.c',
   'other_rafts.c',

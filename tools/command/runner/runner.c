@@ -26,6 +26,7 @@
 #include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/death.h"
+#include "tools/command/runner/file_sink.h"
 #include "tools/command/runner/smoke.h"
 
 /* The runner looks at the clock and for interrupts after this many steps. They
@@ -167,84 +168,6 @@ static void check_leaks(bool may_fail)
     }
 }
 
-/* This sink writes the trace to files. `file` has no buffer, which would be
- * lost with the process; `end` holds what is not written yet. */
-struct file_sink {
-    struct sim_trace_sink base;
-    FILE *file; /* It may be NULL. */
-    int error;  /* It is the errno of the first write that failed. */
-    struct death_trace end;
-    struct sim_step_watcher counter; /* It sets `end.margin`. */
-};
-
-static void file_sink_write(struct file_sink *sink, const char *text,
-                            size_t size)
-{
-    if (sink->file != NULL && sink->error == 0) {
-        sink->error = fflush(sink->file) != 0
-                          ? errno
-                          : prints_write_own(sink->end.file, text, size);
-    }
-}
-
-static void file_sink_flush(struct file_sink *sink)
-{
-    file_sink_write(sink, sink->end.text, sink->end.size);
-    sink->end.size = 0;
-}
-
-static void file_sink_line(struct sim_trace_sink *base, const char *text,
-                           size_t size)
-{
-    struct file_sink *sink = (struct file_sink *)base;
-    if (size > sizeof sink->end.text - sink->end.size) {
-        file_sink_flush(sink);
-    }
-    if (size > sizeof sink->end.text) {
-        file_sink_write(sink, text, size);
-    } else {
-        memcpy(sink->end.text + sink->end.size, text, size);
-        sink->end.size += size;
-    }
-    if (sink->end.echo) {
-        prints_write_own(STDERR_FILENO, text, size);
-    }
-}
-
-static void file_sink_set_step(struct file_sink *sink, uint64_t step)
-{
-    snprintf(sink->end.margin, sizeof sink->end.margin, "%7" PRIu64 " ", step);
-}
-
-static void file_sink_end_step(struct sim_step_watcher *counter,
-                               const struct sim_observation *step,
-                               uint64_t hash)
-{
-    struct file_sink *sink =
-        (void *)((char *)counter - offsetof(struct file_sink, counter));
-    (void)hash;
-    file_sink_set_step(sink, step->step + 1);
-}
-
-/* An event outside the nodes is not a step, so its margin is blank. */
-static void file_sink_numbered_lines(struct sim_trace_sink *base,
-                                     const char *text, size_t size)
-{
-    const char *margin = ((struct file_sink *)base)->end.margin;
-    const char *time_end = memchr(text, ']', size);
-    bool is_event = time_end != NULL && time_end[2] == '-';
-    struct sim_phrase shown =
-        sim_phrase("%*s", (int)strlen(margin), is_event ? "" : margin);
-    while (size > 0) {
-        const char *newline = memchr(text, '\n', size);
-        size_t length = newline != NULL ? (size_t)(newline - text) + 1 : size;
-        file_sink_line(base, shown.text, strlen(shown.text));
-        file_sink_line(base, text, length);
-        text += length;
-        size -= length;
-    }
-}
-
 struct text_sink {
     struct sim_trace_sink base;
     struct sim_text text;
@@ -289,22 +212,15 @@ static void live_run_begin(struct live_run *live,
 {
     FILE *file = options->trace;
     crash_record_own()->has_failed_run = false;
-    *live = (struct live_run){
-        .sink = {.base = {file_sink_line},
-                 .file = file,
-                 .end = {.file = file == NULL ? -1 : fileno(file),
-                         .echo = options->verbose}},
-        .options = options->simulation,
-        .start_us = wall_clock_us()};
-    file_sink_flush(&live->sink); /* This flushes what was written before. */
+    *live = (struct live_run){.options = options->simulation,
+                              .start_us = wall_clock_us()};
+    file_sink_open(&live->sink, file, options->verbose);
     if (options->trace != NULL || options->verbose) {
         live->options.trace = &live->sink.base;
         if (options->numbers_steps &&
             live->options.trace_format == SIM_TRACE_STORY) {
-            live->sink.base.line = file_sink_numbered_lines;
-            live->sink.counter.step = file_sink_end_step;
+            file_sink_number_steps(&live->sink);
             live->options.watcher = &live->sink.counter;
-            file_sink_set_step(&live->sink, 1);
         }
     }
     if (options->reports_death || file != NULL || options->verbose) {
