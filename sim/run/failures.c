@@ -14,6 +14,7 @@
 #include "sim/rules/rules.h"
 #include "sim/run/internal.h"
 #include "sim/run/records.h"
+#include "sim/scenario/keys.h"
 
 /* A rule can take longer over a flood of messages than the run did. So a run
  * that a limit has stopped is checked only if it has at most so many steps. */
@@ -103,6 +104,12 @@ void simulation__drop_guilty_breach(struct sim_simulation *simulation)
 
 /* --- expectations --------------------------------------------------------- */
 
+static bool is_upper_bound(const char *key)
+{
+    const struct sim_key *row = sim_key_find(sim_phrase("expect.%s", key).text);
+    return row != NULL && row->is_upper_bound;
+}
+
 /* A stall misses what the whole run should have achieved, and a violation of
  * another property misses the expected one. Both say nothing more. A limit that
  * the run has exceeded does.  */
@@ -115,9 +122,8 @@ static bool follows_from_end(const struct sim_result *result,
     bool is_of_whole_run =
         strncmp(pointer, "/expect/", strlen("/expect/")) == 0 &&
         strncmp(pointer, "/expect/during/", strlen("/expect/during/")) != 0;
-    bool is_limit = strstr(pointer, "_at_most") != NULL;
-    return is_of_whole_run && !is_limit && result->violated &&
-           result->violation.property == SIM_PROGRESS;
+    return is_of_whole_run && !is_upper_bound(pointer + strlen("/expect/")) &&
+           result->violated && result->violation.property == SIM_PROGRESS;
 }
 
 static void add_miss(struct sim_failures *failures, const char *pointer,
