@@ -128,9 +128,9 @@ There are rivals in two elections. After the change, nodes vote twice only in th
     where the rule is broken.
   [1]
   $ raftsim sweep rivals.json --seeds 1..1 -j 1 --node mine.py --corpus f --json report 2>/dev/null | pick -o '^corpus, .*failure;'
-  corpus, churn-61.json: undecided: it did not fail, but it still breaks the rule that led to the failure;
+  corpus, churn-61.json: undecided: it did not fail, but the node still breaks the rule that led to the failure;
   $ raftsim merge report | pick -o '^corpus, .*failure;'
-  corpus, churn-61.json: undecided: it did not fail, but it still breaks the rule that led to the failure;
+  corpus, churn-61.json: undecided: it did not fail, but the node still breaks the rule that led to the failure;
 
 ## A mistake that the saved scenario no longer reaches is not fixed (all)
 
@@ -145,6 +145,9 @@ The leader commits entries of older terms, as in the paper's Figure 8. A larger 
   UNDECIDED
   other scenarios still break that rule
   [1]
+  $ corpus() { raftsim sweep test/quiet --seeds 1..1 --node ./my.so --corpus f 2>/dev/null | pick -o '^corpus, [^:]*: (fixed|undecided)' | cut -d: -f2 | sort -u; }
+  $ corpus
+   undecided
   $ build "$any_term; s/MAX_ENTRIES 64/MAX_ENTRIES 256/"; again
   UNDECIDED
   other scenarios still break that rule

@@ -18,6 +18,7 @@ command_sources += files(
   'replay_state.c',
   'replay_text.c',
   'root_cause.c',
+  'rule_test.c',
   'subject.c',
   'timeouts.c',
 )

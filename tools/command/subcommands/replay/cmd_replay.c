@@ -34,6 +34,7 @@
 #include "tools/command/failure/post_mortem.h"
 #include "tools/command/failure/replay.h"
 #include "tools/command/failure/replay_state.h"
+#include "tools/command/failure/rule_test.h"
 #include "tools/command/load/node.h"
 #include "tools/command/process/child.h"
 #include "tools/command/process/pool.h"
@@ -45,7 +46,6 @@
 #include "tools/command/runner/request.h"
 #include "tools/command/runner/runner.h"
 #include "tools/command/runner/tail.h"
-#include "tools/command/subcommands/replay/rule_test.h"
 
 struct replayer {
     struct run_request request;   /* Options shared with `raftsim run`. */
@@ -176,7 +176,7 @@ static void search_and_count(const struct replayer *replaying, const char *path,
     if (replay_state(replay) == REPLAY_STATE_FIXED && replay->search.runs > 0 &&
         replay->root_cause.rule[0] != '\0') {
         replay->is_broken_in_test = rule_test_finds(
-            replaying->rule_test, replaying->program, &replaying->runner,
+            replaying->rule_test, replaying->program, replaying->runner.node,
             replay->root_cause.rule, &artifact->place);
         if (runner_is_interrupted() || replaying->rule_test->has_error) {
             replay->end = REPLAY_INTERRUPTED;

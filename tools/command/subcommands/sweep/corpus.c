@@ -11,15 +11,18 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/folder.h"
 #include "tools/command/cli/input.h"
-#include "tools/command/cli/progress_bar.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/failure.h"
+#include "tools/command/failure/guilty_place.h"
+#include "tools/command/failure/root_cause.h"
+#include "tools/command/failure/rule_test.h"
 #include "tools/command/jobs/outcome.h"
 #include "tools/command/load/consent.h"
 #include "tools/command/load/node.h"
+#include "tools/command/runner/runner.h"
 #include "tools/command/subcommands/sweep/sweep.h"
 
 struct sweep_corpus_file {
@@ -28,6 +31,9 @@ struct sweep_corpus_file {
     struct failure failure;
     char *was; /* The saved failure in words. */
     uint64_t seed;
+    char *node;
+    struct root_cause root_cause;
+    struct guilty_place place;
 };
 
 /* Returns whether the user consents to run the node that the file names. A
@@ -65,9 +71,14 @@ static bool read_corpus_file(const struct sweep_options *options,
     free(bytes);
     if (good) {
         old->was = sim_strdup(artifact_description(&artifact, buffer));
+        old->node = sim_strdup(node_is_builtin(options->request.node)
+                                   ? artifact.node
+                                   : options->request.node);
     }
     old->failure = artifact.failure;
     old->seed = artifact.seed;
+    old->root_cause = artifact.root_cause;
+    old->place = artifact.place;
     artifact_clear(&artifact);
     return good;
 }
@@ -77,6 +88,7 @@ static void free_corpus_file(struct sweep_corpus_file *old)
     free(old->name);
     free(old->path);
     free(old->was);
+    free(old->node);
 }
 
 bool sweep__read_corpus(struct sweep *sweep)
@@ -122,9 +134,19 @@ void sweep__free_corpus(struct sweep *sweep)
     free(sweep->corpus);
 }
 
+struct replay_result {
+    bool is_done;
+    bool is_waived;
+    struct sweep_kept kept; /* It is empty if that is waived. */
+    /* If the first failure is waived, this is one that is not. */
+    struct failure behind_waived;
+};
+
 struct replayer {
     struct plan plan; /* The workers' jobs; first, so callbacks can cast it. */
     struct sweep *sweep;
+    struct replay_result *results; /* One for each file. */
+    struct rule_test rule_test;
 };
 
 /* Returns the replay's first failure that is not waived, or NULL. */
@@ -140,22 +162,24 @@ static const struct failed_run *first_failing(const struct outcome *outcome,
     return NULL;
 }
 
-static void report_replay(struct plan *self, const struct plan_batch *batch,
-                          struct driver *driver)
+static void take_replay(struct plan *self, const struct plan_batch *batch,
+                        struct driver *driver)
 {
-    struct sweep *sweep = ((struct replayer *)self)->sweep;
+    (void)driver;
+    const struct replayer *replayer = (struct replayer *)self;
+    const struct sweep *sweep = replayer->sweep;
     const struct sweep_corpus_file *old = &sweep->corpus[batch->item];
     const struct outcome *outcome = &batch->outcomes[0];
+    struct replay_result *result = &replayer->results[batch->item];
     if (batch->n_outcomes == 0) {
         return;
     }
-    progress_bar_clear(&driver->bar);
     const struct strvec *allow = &sweep->options.request.allow;
     const struct failed_run *failing = first_failing(outcome, allow);
-    if (failing == NULL && failure_is_allowed(&old->failure, allow)) {
-        fprintf(sweep->options.out,
-                "corpus, %s: not counted, because it is waived by --allow\n",
-                old->name);
+    result->is_done = true;
+    result->is_waived =
+        failing == NULL && failure_is_allowed(&old->failure, allow);
+    if (result->is_waived) {
         return;
     }
 
@@ -172,17 +196,56 @@ static void report_replay(struct plan *self, const struct plan_batch *batch,
     if (outcome_type(outcome) == FAILURE_DIED) {
         kept.replay.end = replay_end_of(&kept.run.id, &old->failure);
     }
-    sweep_kept_print(&kept, sweep->options.out);
     if (failing != NULL &&
         failure_is_allowed(&outcome_failure_at(outcome, 0)->id, allow)) {
+        result->behind_waived = failing->id;
+    }
+    result->kept = kept;
+}
+
+/* Returns false if the test that has to confirm a fix was not made. */
+static bool confirm_fix(struct replayer *replayer,
+                        const struct sweep_corpus_file *old,
+                        struct sweep_kept *kept)
+{
+    if (sweep_kept_state(kept) != REPLAY_STATE_FIXED ||
+        old->root_cause.rule[0] == '\0') {
+        return true;
+    }
+    kept->replay.breaks_rule =
+        rule_test_finds(&replayer->rule_test, replayer->sweep->options.program,
+                        old->node, old->root_cause.rule, &old->place);
+    return !replayer->rule_test.has_error && !runner_is_interrupted();
+}
+
+/* Prints the result, and moves it to the report. Returns as confirm_fix(). */
+static bool report_replay(struct replayer *replayer, size_t index)
+{
+    struct sweep *sweep = replayer->sweep;
+    const struct sweep_corpus_file *old = &sweep->corpus[index];
+    struct replay_result *result = &replayer->results[index];
+    FILE *out = sweep->options.out;
+    if (result->is_waived) {
+        fprintf(out,
+                "corpus, %s: not counted, because it is waived by --allow\n",
+                old->name);
+        return true;
+    }
+    if (!confirm_fix(replayer, old, &result->kept)) {
+        return false;
+    }
+    sweep_kept_print(&result->kept, out);
+    if (result->behind_waived.type != FAILURE_NONE) {
         fprintf(
-            sweep->options.out,
+            out,
             "    That is waived, but the run also fails the check %s, which "
             "is not.\n",
-            failure_check_name(&failing->id));
+            failure_check_name(&result->behind_waived));
     }
-    fflush(sweep->options.out);
-    sweep_corpus_add(&sweep->report.corpus, kept);
+    fflush(out);
+    sweep_corpus_add(&sweep->report.corpus, result->kept);
+    result->kept = (struct sweep_kept){.file = NULL};
+    return true;
 }
 
 /* Replays the whole corpus in every shard, however long that takes. */
@@ -198,14 +261,25 @@ enum driver_end sweep__replay_corpus(struct sweep *sweep)
         items[i].request.search = (struct option_number){.given = true};
         items[i].request.seeds.range = (struct seeds){old->seed, old->seed};
     }
-    struct replayer replayer = {options->plan, sweep};
+    struct replayer replayer = {
+        .plan = options->plan,
+        .sweep = sweep,
+        .results = sim_calloc(sweep->n_corpus + 1, sizeof *replayer.results)};
     replayer.plan.items = items;
     replayer.plan.n_items = sweep->n_corpus;
-    replayer.plan.take = report_replay;
+    replayer.plan.take = take_replay;
     replayer.plan.shards = 0;
     replayer.plan.time_us = 0;
     replayer.plan.progress = options->request.quiet ? PLAN_QUIET : PLAN_BAR;
     enum driver_end end = plan_run(&replayer.plan);
+    for (size_t i = 0; i < sweep->n_corpus; i++) {
+        if (replayer.results[i].is_done && !report_replay(&replayer, i)) {
+            end =
+                runner_is_interrupted() ? DRIVER_INTERRUPTED : DRIVER_GIVEN_UP;
+        }
+        sweep_kept_free(&replayer.results[i].kept);
+    }
+    free(replayer.results);
     free(items);
     return end;
 }

@@ -61,8 +61,8 @@ char *sweep_kept_text(const struct sweep_kept *kept)
                             "steps to compare the run with");
         break;
     case REPLAY_STATE_BREAKS_RULE:
-        sim_text_put(&text, "undecided: it did not fail, but it still breaks "
-                            "the rule that led to the failure");
+        sim_text_put(&text, "undecided: it did not fail, but the node still "
+                            "breaks the rule that led to the failure");
         break;
     case REPLAY_STATE_CHECK_OFF:
         sim_text_put(&text, "undecided: its check is off for this node");
@@ -90,7 +90,7 @@ void sweep_kept_print(const struct sweep_kept *kept, FILE *out)
     free(text);
 }
 
-static void free_kept(struct sweep_kept *kept)
+void sweep_kept_free(struct sweep_kept *kept)
 {
     free(kept->file);
     free(kept->was);
@@ -248,7 +248,7 @@ void sweep_corpus_join(struct sweep_corpus *corpus,
 void sweep_corpus_clear(struct sweep_corpus *corpus)
 {
     for (size_t i = 0; i < corpus->count; i++) {
-        free_kept(&corpus->items[i]);
+        sweep_kept_free(&corpus->items[i]);
     }
     free(corpus->items);
     *corpus = (struct sweep_corpus){.wanted = false};

@@ -41,6 +41,8 @@ bool sweep_kept_fails(const struct sweep_kept *kept);
  * 77, and nothing fails any more; it was: …" */
 char *sweep_kept_text(const struct sweep_kept *kept);
 
+void sweep_kept_free(struct sweep_kept *kept);
+
 /* Puts one, which it takes over, in its place by file. */
 void sweep_corpus_add(struct sweep_corpus *corpus, struct sweep_kept kept);
 

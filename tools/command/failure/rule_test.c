@@ -1,4 +1,4 @@
-#include "tools/command/subcommands/replay/rule_test.h"
+#include "tools/command/failure/rule_test.h"
 
 #include <cjson/cJSON.h>
 #include <stdint.h>
@@ -17,7 +17,8 @@
 #include "tools/command/failure/identity.h"
 #include "tools/command/process/child.h"
 #include "tools/command/process/pool.h"
-#include "tools/command/program/program.h"
+#include "tools/command/program/launch.h"
+#include "tools/command/runner/runner.h"
 
 /* The runs that the manual recommends for CI. A program is too slow for them.
  */
@@ -46,14 +47,12 @@ static void take_end(struct pool_client *client, uint32_t job,
 }
 
 /* Returns the test's report, to be freed, or NULL. */
-static char *run_test(const char *program, const struct runner_options *runner,
-                      const char *folder)
+static char *run_test(const char *program, const char *node, const char *folder)
 {
-    const char *runs = program_is_type(runner->simulation.node_type)
-                           ? "required"
-                           : RUNS_OF_LIBRARY;
+    const char *runs =
+        launch_kind_of(node) != LAUNCH_NONE ? "required" : RUNS_OF_LIBRARY;
     char *path = self_path(program);
-    const char *const argv[] = {path,     "test",   "--node",      runner->node,
+    const char *const argv[] = {path,     "test",   "--node",      node,
                                 "--runs", runs,     "--no-shrink", "--failures",
                                 folder,   "--json", "-",           NULL};
     struct test_process process = {.base = {take_line, take_end, NULL}};
@@ -99,14 +98,14 @@ static void read_breaches(struct rule_test *test, const char *report)
 }
 
 static void make_test(struct rule_test *test, const char *program,
-                      const struct runner_options *runner)
+                      const char *node)
 {
     struct scratch scratch = {.folder = NULL};
     test->count = 0;
     test->has_error = true;
-    snprintf(test->node, sizeof test->node, "%s", runner->node);
+    snprintf(test->node, sizeof test->node, "%s", node);
     if (scratch_folder(&scratch) != NULL) {
-        char *report = run_test(program, runner, scratch.folder);
+        char *report = run_test(program, node, scratch.folder);
         read_breaches(test, report);
         free(report);
         remove_saved_failures(&scratch);
@@ -118,12 +117,12 @@ static void make_test(struct rule_test *test, const char *program,
 }
 
 bool rule_test_finds(struct rule_test *test, const char *program,
-                     const struct runner_options *runner, const char *rule,
+                     const char *node, const char *rule,
                      const struct guilty_place *place)
 {
     const char *function = place->cause.parts[IDENTITY_FUNCTION];
-    if (strcmp(test->node, runner->node) != 0) {
-        make_test(test, program, runner);
+    if (strcmp(test->node, node) != 0) {
+        make_test(test, program, node);
     }
     for (size_t i = 0; i < test->count; i++) {
         const struct rule_test_breach *breach = &test->breaches[i];

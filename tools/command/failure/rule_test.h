@@ -1,15 +1,14 @@
 /* A saved scenario can stop reaching a mistake that is still there, as after a
  * change of the batch size. So before a failure that broke a rule is called
  * fixed, a short `raftsim test` looks for that rule too. */
-#ifndef TOOLS_REPLAY_RULE_TEST_H
-#define TOOLS_REPLAY_RULE_TEST_H
+#ifndef TOOLS_RULE_TEST_H
+#define TOOLS_RULE_TEST_H
 
 #include <stdbool.h>
 #include <stddef.h>
 
 #include "tools/command/failure/failure.h"
 #include "tools/command/failure/guilty_place.h"
-#include "tools/command/runner/runner.h"
 
 #define RULE_TEST_MAX_BREACHES 64u
 
@@ -30,7 +29,7 @@ struct rule_test {
  * raftsim's name, as typed. If `has_error` is set afterwards, it has printed
  * why, and false means nothing. */
 bool rule_test_finds(struct rule_test *test, const char *program,
-                     const struct runner_options *runner, const char *rule,
+                     const char *node, const char *rule,
                      const struct guilty_place *place);
 
 #endif
