@@ -63,6 +63,8 @@ struct settings_node {
     uint64_t unheard_us;  /* time since `heard` was last a quorum */
     /* without a promise of timeouts: its longest timer as a candidate */
     uint64_t own_timeout_us;
+    /* the latest such timer, which is not in that yet, and when it expires */
+    uint64_t pending_timeout_us, pending_deadline_us;
     uint32_t transfer_to; /* target of this step's transfer, or SIM_NONE */
     struct settings_peer *peers; /* indexed by node */
 };

@@ -10,7 +10,21 @@ uint64_t settings__longest_timeout_us(const struct sim_settings *settings,
 {
     return sim_max(
         sim_settings_longest_timeout_us(settings->type, node->options),
-        node->own_timeout_us);
+        sim_max(node->own_timeout_us, node->pending_timeout_us));
+}
+
+/* A candidate with threads shows the earliest of all its timers. While it saves
+ * its vote, that may be one of minutes, such as for its next snapshot. So a
+ * timer is not its election timeout if an earlier one replaces it. */
+static void take_timer_of_candidate(struct settings_node *node,
+                                    uint64_t deadline_us)
+{
+    if (deadline_us >= node->pending_deadline_us) {
+        node->own_timeout_us =
+            sim_max(node->own_timeout_us, node->pending_timeout_us);
+    }
+    node->pending_timeout_us = deadline_us - node->now_us;
+    node->pending_deadline_us = deadline_us;
 }
 
 /* Allows a node of lower priority two of the shortest timeouts more. */
@@ -21,8 +35,7 @@ void settings__check_deadline(struct sim_settings *settings,
     struct settings_node *node = &settings->nodes[seen->node];
     if (!promises(settings, SIM_PROMISES_TIMEOUTS)) {
         if (seen->after->role == SIM_CANDIDATE && deadline_us > node->now_us) {
-            node->own_timeout_us =
-                sim_max(node->own_timeout_us, deadline_us - node->now_us);
+            take_timer_of_candidate(node, deadline_us);
         }
         return;
     }
