@@ -17,6 +17,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "sim/clients/internal.h"
+#include "sim/clients/outcomes.h"
 #include "sim/clients/probe.h"
 #include "sim/model/kv.h"
 #include "sim/random/prng.h"
@@ -165,6 +166,9 @@ void sim_clients_note_response(struct sim_clients *clients,
     struct client_call call;
     assert(number < clients->count);
     clients__no_action(clients, number, action);
+    if (clients->outcomes != NULL) {
+        sim_outcomes_add_reply(clients->outcomes, reply, now_us);
+    }
     if (!take_call(&clients->items[number], (uint32_t)reply->tag, &call)) {
         return;
     }

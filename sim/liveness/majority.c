@@ -33,6 +33,17 @@ static uint64_t round_us(const struct sim_scenario *scenario)
            sim_distribution_longest_us(&scenario->host.timer);
 }
 
+/* A rule that strikes one message in all is over once that has arrived. A Raft
+ * has to get over it as over any short fault. */
+static bool has_lasting_rule(const struct sim_scenario *scenario)
+{
+    const struct sim_message_rule *rule = scenario->rules;
+    return scenario->n_rules > 1 ||
+           (scenario->n_rules == 1 &&
+            (rule->since_us == 0 || rule->first < rule->last ||
+             rule->delay_us > 2 * scenario->raft.election_timeout_max_us));
+}
+
 /* Like sim_majority_is_timely(), for nodes that have the scenario's timeouts.
  */
 static bool is_timely_at_first(const struct sim_cluster *cluster)
@@ -42,7 +53,7 @@ static bool is_timely_at_first(const struct sim_cluster *cluster)
     int64_t fastest_ppm = 0;
     int64_t slowest_ppm = 0;
     if (network->drop_ppm > 0 || network->bandwidth > 0 ||
-        scenario->n_links > 0 || scenario->n_rules > 0 ||
+        scenario->n_links > 0 || has_lasting_rule(scenario) ||
         scenario->n_raft_by_node > 0 || scenario->n_disk_by_node > 0 ||
         scenario->n_host_by_node > 0 || scenario->disk_fsync_error_ppm > 0) {
         return false;

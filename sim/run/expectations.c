@@ -12,6 +12,7 @@
 #include "sim/base/remarks.h"
 #include "sim/base/text.h"
 #include "sim/check/checker.h"
+#include "sim/check/checks.h"
 #include "sim/expect/expect.h"
 #include "sim/expect/listing.h"
 #include "sim/expect/requests.h"
@@ -129,6 +130,11 @@ static const char *why_no_leaks(const struct sim_simulation *simulation)
                : "only a program has descriptors and threads";
 }
 
+static const char *why_no_losses(const struct sim_simulation *simulation)
+{
+    return simulation->losses.why_unchecked;
+}
+
 /* --- what was measured ---------------------------------------------------- */
 
 static void add_progress(struct sim_text *text,
@@ -214,6 +220,13 @@ static void add_promises(struct sim_text *text,
     }
 }
 
+static void add_losses(struct sim_text *text,
+                       const struct sim_simulation *simulation)
+{
+    sim_text_add(text, "none of %s was lost",
+                 sim_count(simulation->losses.n_checked, "request").text);
+}
+
 static void add_leaks(struct sim_text *text,
                       const struct sim_simulation *simulation)
 {
@@ -241,6 +254,7 @@ static const struct key {
     {"progress_within", NO_FLAG, why_no_progress, add_progress},
     {FLAG(despite_faults), why_no_faults, add_faults},
     {FLAG(settles), why_no_rest, add_rest},
+    {FLAG(loses_no_request), why_no_losses, add_losses},
     {FLAG(keeps_rules), why_no_rules, add_rules},
     {FLAG(keeps_promises), why_no_promises, add_promises},
     {FLAG(no_leaks), why_no_leaks, add_leaks},
@@ -298,8 +312,13 @@ static void add_key(const struct sim_simulation *simulation,
             : sim_phrase("%s", key->name);
     const char *miss = miss_of(result, pointer.text);
     const char *reason = why_unchecked(simulation, key);
-    bool has_stalled = key->flag == NO_FLAG && result->violated &&
-                       result->violation.property == SIM_PROGRESS;
+    bool has_lost =
+        result->violated && result->check != NULL &&
+        strcmp(result->check, sim_check_name(SIM_CHECK_REQUEST_LOST)) == 0;
+    bool has_stalled = has_lost
+                           ? key->why_unchecked == why_no_losses
+                           : key->flag == NO_FLAG && result->violated &&
+                                 result->violation.property == SIM_PROGRESS;
 
     struct sim_text text = {0};
     enum sim_expectation_result outcome = SIM_EXPECTATION_MET;

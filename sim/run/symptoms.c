@@ -31,6 +31,7 @@ static enum sim_symptom_kind symptom_of_event(const struct sim_trigger *trigger)
         return trigger->has_joint && trigger->joint ? SIM_SYMPTOM_NOT_JOINT
                                                     : SIM_SYMPTOM_NONE;
     case SIM_EVENT_RESTARTED:
+    case SIM_EVENT_STEPPED:
     case SIM_EVENT_SYNCING:
     case SIM_EVENT_WRITING:
     case SIM_EVENT_PROGRESS:

@@ -203,13 +203,10 @@ static const struct sim_key_type message_kinds = {
     .read = read_keyword_set};
 static const struct sim_key_type compose = {SIM_FORM_FLAG,
                                             .read = read_compose};
-static const struct sim_keyword quiet_families[] = {{.name = "logs"},
-                                                    {.name = "partitions"},
-                                                    {.name = "restarts"},
-                                                    {.name = "replies"},
-                                                    {.name = "roles"},
-                                                    {.name = "requests"},
-                                                    {0}};
+static const struct sim_keyword quiet_families[] = {
+    {.name = "logs"},          {.name = "partitions"}, {.name = "restarts"},
+    {.name = "replies"},       {.name = "roles"},      {.name = "requests"},
+    {.name = "single_faults"}, {.name = "slow_links"}, {0}};
 static const struct sim_key_type quiet_family = {
     SIM_FORM_KEYWORD, .keywords = quiet_families, .read = read_quiet_family};
 static const struct sim_key_type description = {SIM_FORM_TEXT,

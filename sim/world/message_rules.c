@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/base/timetable.h"
 
 /* Each link counts the messages of each kind, and all of them. */
@@ -13,7 +14,15 @@ struct counter {
     struct sim_timetable_cursor cursor;
 };
 
+/* A rule with "since", which counts its own messages. */
+struct timed_rule {
+    uint32_t index;
+    uint64_t sent;
+};
+
 struct sim_message_rules {
+    struct timed_rule *timed;
+    size_t n_timed, timed_capacity;
     const struct sim_message_rule *items;
     uint32_t count, n_nodes;
     struct sim_timetable by_first;
@@ -34,6 +43,10 @@ sim_message_rules_new(const struct sim_scenario *scenario)
                               sizeof(struct counter *));
     for (uint32_t i = 0; i < scenario->n_rules; i++) {
         sim_timetable_add(&rules->by_first, scenario->rules[i].first);
+        if (scenario->rules[i].since_us > 0) {
+            SIM_PUSH(rules->timed, rules->n_timed, rules->timed_capacity,
+                     (struct timed_rule){.index = i});
+        }
     }
     return rules;
 }
@@ -53,7 +66,35 @@ void sim_message_rules_free(struct sim_message_rules *rules)
     }
     sim_timetable_free(&rules->by_first);
     free((void *)rules->links);
+    free(rules->timed);
     free(rules);
+}
+
+static bool has_link(const struct sim_message_rule *rule, uint32_t from,
+                     uint32_t to)
+{
+    return (rule->from == SIM_NONE || rule->from == from) &&
+           (rule->to == SIM_NONE || rule->to == to);
+}
+
+static uint32_t count_timed(struct sim_message_rules *rules, uint32_t from,
+                            uint32_t to, enum sim_message_kind kind,
+                            uint64_t now_us)
+{
+    uint32_t first = rules->count;
+    for (size_t i = rules->n_timed; i-- > 0;) {
+        struct timed_rule *timed = &rules->timed[i];
+        const struct sim_message_rule *rule = &rules->items[timed->index];
+        if (now_us < rule->since_us || !has_link(rule, from, to) ||
+            (rule->has_kind && rule->kind != kind)) {
+            continue;
+        }
+        timed->sent++;
+        if (timed->sent >= rule->first && timed->sent <= rule->last) {
+            first = timed->index;
+        }
+    }
+    return first;
 }
 
 static uint32_t count(struct sim_message_rules *rules, struct counter *link,
@@ -66,8 +107,7 @@ static uint32_t count(struct sim_message_rules *rules, struct counter *link,
     size_t kept = 0;
     for (size_t i = 0; i < cursor->n_begun; i++) {
         const struct sim_message_rule *rule = &rules->items[cursor->begun[i]];
-        if ((rule->from == SIM_NONE || rule->from == from) &&
-            (rule->to == SIM_NONE || rule->to == to) &&
+        if (rule->since_us == 0 && has_link(rule, from, to) &&
             (rule->has_kind ? (uint32_t)rule->kind : ANY_KIND) == kind &&
             counter->sent <= rule->last) {
             cursor->begun[kept++] = cursor->begun[i];
@@ -78,7 +118,8 @@ static uint32_t count(struct sim_message_rules *rules, struct counter *link,
 }
 
 uint32_t sim_message_rules_take(struct sim_message_rules *rules, uint32_t from,
-                                uint32_t to, enum sim_message_kind kind)
+                                uint32_t to, enum sim_message_kind kind,
+                                uint64_t now_us)
 {
     struct counter **link =
         &rules->links[(size_t)(from - 1) * rules->n_nodes + to - 1];
@@ -87,5 +128,6 @@ uint32_t sim_message_rules_take(struct sim_message_rules *rules, uint32_t from,
     }
     uint32_t of_any = count(rules, *link, from, to, ANY_KIND);
     uint32_t of_kind = count(rules, *link, from, to, (uint32_t)kind);
-    return of_any < of_kind ? of_any : of_kind;
+    uint32_t of_time = count_timed(rules, from, to, kind, now_us);
+    return (uint32_t)sim_min(sim_min(of_any, of_kind), of_time);
 }

@@ -368,6 +368,9 @@ const struct sim_key server__top_keys[] = {
     {"commits_on_half", &scenario__flag, OF_FILE(commits_on_half),
      .text = "`true` if the server commits on half of an even number of "
              "voters, except during a change of the members."},
+    {"drops_requests", &scenario__flag, OF_FILE(drops_requests),
+     .text = "`true` if the server drops requests on purpose even in a healthy "
+             "cluster, and relies on its clients to retry them."},
     {"leases", &scenario__flag, OF_FILE(leases),
      .text = "`true` if the server reads by lease. Tests then do not let the "
              "nodes' monotonic clocks drift apart."},

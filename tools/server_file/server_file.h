@@ -111,6 +111,7 @@ struct sim_server_file {
     bool shows_vote, snapshots; /* The glue also reports votes; snapshots. */
     bool leases;                /* The server reads by lease. */
     bool commits_on_half;       /* Half of an even cluster is its quorum. */
+    bool drops_requests;        /* It may do so even in a healthy cluster. */
     bool detects_damage;        /* It notices a flipped bit in its files. */
     struct {
         bool members, transfer; /* Membership changes; leadership transfer. */

@@ -49,6 +49,8 @@ static const struct exemption {
                          "and `duplicate` drew."},
     {"nemeses.draws_as", "It is how `shrink` keeps what a nemesis drew."},
     {"nemeses.when.syncing", "The quiet runs have it."},
+    {"nemeses.when.stepped", "The single faults have it."},
+    {"nemeses.when.since", "The single faults have it."},
     {"nemeses.when.number", "The quiet runs have it."},
     {"nemeses.once", "The composed scenarios draw it."},
     {"faults.to_campaign", "It is for scripts with a call that has to last."},

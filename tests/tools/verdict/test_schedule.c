@@ -164,7 +164,7 @@ Test(schedule, the_large_runs_come_after_all_required_generated_ones)
         size_t entry = required.slices[i].entry;
         n_large += entry == index_of("far-behind") ||
                    entry == index_of("large-values");
-        cr_expect(n_large == 0 ||
+        cr_expect(n_large == 0 || entry == index_of("single-faults") ||
                   !test_is_generated(&test.plan.entries[entry].scenario));
     }
     cr_expect_eq(n_large, 2);
@@ -194,7 +194,7 @@ Test(schedule, another_first_seed_moves_only_the_scenarios_that_search)
     cr_expect_eq(slice_of("churn", budget).first_seed, 5000);
     cr_expect_eq(slice_of("quiet", budget).first_seed, 5000);
     cr_expect_gt(slice_of("composed", budget).first_seed, 5000);
-    cr_expect_eq(slice_of("leader-down", budget).first_seed, 4);
+    cr_expect_eq(slice_of("leader-down", budget).first_seed, 2);
 }
 
 Test(schedule, only_a_budget_of_time_drops_a_script_that_repeats_a_failure)

@@ -207,16 +207,16 @@ Test(verdict, a_pass_says_how_many_pairs_of_faults_it_has_reached)
 {
     struct test_verdict *verdict = finished_verdict(&test, 1, 1);
     verdict->pairs = (struct test_pairs){2, {1, 0}, .runs_for_all = 900};
-    expect_text(test_add_pairs, "The search reached 1 of 4 pairs of fault "
-                                "kinds; --runs 900 tries them all.");
+    expect_text(test_add_search, "The search reached 1 of 4 pairs of fault "
+                                 "kinds; --runs 900 tries them all.");
     verdict->runs[0] = 900;
-    expect_text(test_add_pairs, "The search reached 1 of 4 pairs of fault "
-                                "kinds; more runs retry the rest.");
+    expect_text(test_add_search, "The search reached 1 of 4 pairs of fault "
+                                 "kinds; more runs retry the rest.");
     test_pairs_merge(&verdict->pairs,
                      &(struct test_pairs){2, .followers = {2, 3}});
-    expect_text(test_add_pairs,
+    expect_text(test_add_search,
                 "The search reached all 4 pairs of fault kinds.");
     cr_expect_eq(test_pairs_reached(&read_back()->pairs), 4);
     verdict->shards = shards_one(1, 2);
-    expect_text(test_add_pairs, "");
+    expect_text(test_add_search, "");
 }

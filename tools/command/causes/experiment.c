@@ -10,6 +10,7 @@
 #include "tools/command/causes/other_build.h"
 #include "tools/command/cli/progress_bar.h"
 #include "tools/command/cli/strvec.h"
+#include "tools/command/compose/episodes.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failed_run.h"
 #include "tools/command/failure/failure.h"
@@ -81,6 +82,8 @@ struct experiment {
     /* These describe the plan that is under way. */
     struct finding *finding;
     bool is_of_other_build;
+    uint64_t step_seeds[EPISODE_MAX_NUMBER]; /* See all_steps(). */
+    char *steps_path;                        /* Owned. */
     struct round *round; /* If it is NULL, the plan ends once that is shown. */
 };
 
@@ -110,6 +113,15 @@ static bool is_attack(const struct experiment *self,
                       const struct finding *finding)
 {
     return !self->topics->items[finding->example.topic].has_rate;
+}
+
+/* All seeds of a single fault's scenario give the same run, and a harmless
+ * change can renumber the steps. So that fault at each of the node's steps
+ * takes the place of fresh seeds. */
+static bool is_single_fault(const struct experiment *self,
+                            const struct finding *finding)
+{
+    return self->topics->items[finding->example.topic].has_single_faults;
 }
 
 /* Returns the rule that is compared in place of the finding's check, or "". An
@@ -215,7 +227,7 @@ static bool may_vary(const struct experiment *self,
         identity_has(&finding->identity, IDENTITY_FUNCTION) &&
         !identity_has(&finding->identity, IDENTITY_RULE);
     return failure_is_stall(&finding->id) && !has_stuck_thread &&
-           rule_of(self, finding)[0] == '\0';
+           !is_single_fault(self, finding) && rule_of(self, finding)[0] == '\0';
 }
 
 static void accept_stall_of_old_kind(const struct experiment *self,
@@ -261,11 +273,11 @@ static void take_other_run(struct experiment *self,
     self->progress.n_failed += outcome_ends_early(outcome);
 }
 
-static void count_run(const struct experiment *self,
+static void count_run(const struct experiment *self, uint64_t position,
                       const struct outcome *outcome)
 {
     bool has_died = outcome_type(outcome) == FAILURE_DIED;
-    self->round->seeds[outcome->seed % SEEDS_PER_ROUND] = (struct seed_result){
+    self->round->seeds[position % SEEDS_PER_ROUND] = (struct seed_result){
         .is_hit = has_alike(self, outcome),
         .ends_early = outcome_ends_early(outcome),
         .steps = has_died ? outcome->death_step : outcome->steps,
@@ -286,7 +298,7 @@ static void take_batch(struct plan *plan, const struct plan_batch *batch,
             take_other_run(self, outcome);
         }
         if (self->round != NULL) {
-            count_run(self, outcome);
+            count_run(self, batch->seeds.first + i, outcome);
         }
     }
     if (self->round == NULL && self->finding->other.own.seeds > 0) {
@@ -336,16 +348,46 @@ static bool run_items(struct experiment *self, struct plan_item *items,
     return end == DRIVER_DONE || end == DRIVER_STOPPED;
 }
 
-/* Returns the item of the finding's scenario. Its path is NULL after an error.
- */
-static struct plan_item own_scenario(const struct experiment *self)
+/* The runs of a finding's own scenario. For a single fault, the numbers are
+ * positions in the item's `seed_list`. */
+struct own_scenario {
+    struct plan_item item; /* Its path is NULL after an error. */
+    struct seeds seeds;    /* All that the experiment may use. */
+    uint64_t failed_seed;
+};
+
+static struct own_scenario all_steps(struct experiment *self)
+{
+    const struct finding_example *example = &self->finding->example;
+    struct single_fault single = episodes_fault_of(example->run.seed);
+    struct own_scenario own = {self->tracer->item_of(self->tracer, example),
+                               {1, EPISODE_MAX_NUMBER},
+                               single.number};
+    for (single.number = 1; single.number <= EPISODE_MAX_NUMBER;
+         single.number++) {
+        self->step_seeds[single.number - 1] = episodes_seed_of(single);
+    }
+    free(self->steps_path);
+    self->steps_path = (char *)own.item.path;
+    own.item.request.seeds.given = true;
+    own.item.seed_list = self->step_seeds;
+    own.item.batch_size = 1;
+    return own;
+}
+
+static struct own_scenario own_scenario(struct experiment *self)
 {
     const struct finding *finding = self->finding;
+    if (is_single_fault(self, finding)) {
+        return all_steps(self);
+    }
     struct plan_item item = tracer_item_of_example(
         self->tracer, &finding->example, (struct seeds){0, 0});
     item.request.double_check = finding->id.type == FAILURE_NOT_REPEATABLE;
     item.batch_size = tracer_batch_size(self->tracer->type);
-    return item;
+    return (struct own_scenario){item,
+                                 {FIRST_SEED, FIRST_SEED + self->max_seeds - 1},
+                                 finding->example.run.seed};
 }
 
 static bool run_seeds(struct experiment *self, struct plan_item item,
@@ -425,8 +467,9 @@ static bool needs_round(const struct experiment *self)
 static bool compare_rates(struct experiment *self, struct finding *finding)
 {
     self->finding = finding;
-    const struct plan_item item = own_scenario(self);
-    uint64_t seed = finding->example.run.seed;
+    const struct own_scenario own = own_scenario(self);
+    const struct plan_item item = own.item;
+    uint64_t seed = own.failed_seed;
     /* The other build usually breaks an old rule in the very same run. */
     if (rule_of(self, finding)[0] != '\0' && !is_shown(self, finding) &&
         !run_seeds(self, item, (struct seeds){seed, seed}, true, NULL)) {
@@ -434,8 +477,11 @@ static bool compare_rates(struct experiment *self, struct finding *finding)
     }
 
     while (needs_round(self)) {
-        uint64_t first = FIRST_SEED + finding->other.own.seeds;
+        uint64_t first = own.seeds.first + finding->other.own.seeds;
         const struct seeds seeds = {first, first + SEEDS_PER_ROUND - 1};
+        if (item.seed_list != NULL && seeds.last > own.seeds.last) {
+            break;
+        }
         struct round here = {0};
         struct round there = {0};
         if (!run_seeds(self, item, seeds, false, &here) ||
@@ -473,12 +519,12 @@ static bool search_widely(struct experiment *self)
 /* Returns false if it was cut short. */
 static bool search_other_build(struct experiment *self, struct finding *finding)
 {
-    const struct seeds seeds = {FIRST_SEED + finding->other.own.seeds,
-                                FIRST_SEED + self->max_seeds - 1};
     self->finding = finding;
+    struct own_scenario own = own_scenario(self);
+    own.seeds.first += finding->other.own.seeds;
     self->round = NULL;
-    if (seeds.first <= seeds.last &&
-        !run_seeds(self, own_scenario(self), seeds, true, NULL)) {
+    if (own.seeds.first <= own.seeds.last &&
+        !run_seeds(self, own.item, own.seeds, true, NULL)) {
         return false;
     }
     return is_shown(self, finding) || self->has_searched_widely ||
@@ -585,5 +631,6 @@ bool experiment_decide(const struct reference *reference,
     bool *is_done = sim_calloc(findings->count + 1, sizeof *is_done);
     bool good = decide_all(&self, is_done);
     free(is_done);
+    free(self.steps_path);
     return good;
 }

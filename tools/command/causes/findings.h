@@ -180,7 +180,8 @@ struct topic_runs {
     uint64_t runs;
     /* False for attacks, which repeat a few runs with changes. */
     bool has_rate;
-    bool ends_at_rule; /* A broken rule ends its runs ("only_rule"). */
+    bool ends_at_rule;      /* A broken rule ends its runs ("only_rule"). */
+    bool has_single_faults; /* Its seeds are those of compose/episodes.h. */
 };
 
 /* All topics of a test or a sweep, in the order of a finding's `runs`. */

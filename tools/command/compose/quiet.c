@@ -8,6 +8,8 @@
 #include "sim/base/text.h"
 #include "tools/command/compose/compose.h"
 #include "tools/command/compose/data.h"
+#include "tools/command/compose/delays.h"
+#include "tools/command/compose/episodes.h"
 #include "tools/command/compose/quiet_tables.h"
 #include "tools/command/compose/shapes.h"
 #include "tools/command/compose/tables.h"
@@ -36,17 +38,36 @@ static bool supports(uint64_t support, uint64_t needs)
     return (needs & ~support) == 0;
 }
 
+/* The functions of a family that has no phases. */
+struct writer {
+    uint32_t n_required;
+    uint32_t (*lap)(uint64_t support);
+    char *(*describe)(uint64_t support, uint64_t seed);
+    void (*add_scenario)(cJSON *scenario, uint64_t support, uint64_t seed);
+};
+
+static const struct writer shapes = {SHAPES_REQUIRED, shapes_count,
+                                     shapes_describe, shapes_add_scenario};
+static const struct writer episodes = {3, episodes_lap, episodes_describe,
+                                       episodes_add_scenario};
+static const struct writer delays = {1, delays_lap, delays_describe,
+                                     delays_add_scenario};
+
+/* Each has either stories or a writer. */
 static const struct {
     const char *name;
     const struct quiet_stories *stories;
+    const struct writer *writer;
 } families[QUIET_FAMILIES] = {
-    [QUIET_RETURNS] = {NULL, &quiet_returns},
-    [QUIET_LOGS] = {"logs", &quiet_logs},
-    [QUIET_PARTITIONS] = {"partitions", NULL},
-    [QUIET_RESTARTS] = {"restarts", &quiet_restarts},
-    [QUIET_REPLIES] = {"replies", &quiet_replies},
-    [QUIET_ROLES] = {"roles", &quiet_roles},
-    [QUIET_REQUESTS] = {"requests", &quiet_requests},
+    [QUIET_RETURNS] = {NULL, .stories = &quiet_returns},
+    [QUIET_LOGS] = {"logs", .stories = &quiet_logs},
+    [QUIET_PARTITIONS] = {"partitions", .writer = &shapes},
+    [QUIET_RESTARTS] = {"restarts", .stories = &quiet_restarts},
+    [QUIET_REPLIES] = {"replies", .stories = &quiet_replies},
+    [QUIET_ROLES] = {"roles", .stories = &quiet_roles},
+    [QUIET_REQUESTS] = {"requests", .stories = &quiet_requests},
+    [QUIET_EPISODES] = {"single_faults", .writer = &episodes},
+    [QUIET_DELAYS] = {"slow_links", .writer = &delays},
 };
 
 enum quiet_family quiet_family_named(const char *name)
@@ -93,8 +114,7 @@ static uint32_t count_rows(struct quiet_runs runs, uint32_t n_rows)
  * written scenario. The run then says which features it lacks. */
 static struct quiet_runs with_any_row(struct quiet_runs runs)
 {
-    if (runs.family != QUIET_PARTITIONS &&
-        count_rows(runs, families[runs.family].stories->n_rows) == 0) {
+    if (count_rows(runs, families[runs.family].stories->n_rows) == 0) {
         runs.support = UINT64_MAX;
     }
     return runs;
@@ -102,8 +122,9 @@ static struct quiet_runs with_any_row(struct quiet_runs runs)
 
 uint32_t quiet_lap(struct quiet_runs runs)
 {
-    uint32_t count = runs.family == QUIET_PARTITIONS
-                         ? shapes_count(runs.support)
+    const struct writer *writer = families[runs.family].writer;
+    uint32_t count = writer != NULL
+                         ? writer->lap(runs.support)
                          : count_rows(with_any_row(runs),
                                       families[runs.family].stories->n_rows);
     assert(count > 0);
@@ -112,8 +133,8 @@ uint32_t quiet_lap(struct quiet_runs runs)
 
 uint32_t quiet_n_required(struct quiet_runs runs)
 {
-    if (runs.family == QUIET_PARTITIONS) {
-        return SHAPES_REQUIRED;
+    if (families[runs.family].writer != NULL) {
+        return families[runs.family].writer->n_required;
     }
     return count_rows(runs, families[runs.family].stories->n_required);
 }
@@ -170,15 +191,15 @@ static struct story story_of(struct quiet_runs runs, uint64_t seed)
 
 enum quiet_point quiet_point_of(struct quiet_runs runs, uint64_t seed)
 {
-    return runs.family == QUIET_PARTITIONS
+    return families[runs.family].writer != NULL
                ? QUIET_ONLY_SCRIPT
                : story_of(runs, seed).phases[QUIET_INTERLUDE]->point;
 }
 
 char *quiet_describe(struct quiet_runs runs, uint64_t seed)
 {
-    if (runs.family == QUIET_PARTITIONS) {
-        return shapes_describe(runs.support, seed);
+    if (families[runs.family].writer != NULL) {
+        return families[runs.family].writer->describe(runs.support, seed);
     }
     struct story story = story_of(runs, seed);
     return sim_format(
@@ -395,8 +416,9 @@ char *quiet_scenario(struct quiet_runs runs, uint64_t seed)
     data_add(scenario, DATA(TEXT("description", description),
                             QUANTITY("seed", seed, "")));
     free(description);
-    if (runs.family == QUIET_PARTITIONS) {
-        shapes_add_scenario(scenario, runs.support, seed);
+    if (families[runs.family].writer != NULL) {
+        families[runs.family].writer->add_scenario(scenario, runs.support,
+                                                   seed);
     } else {
         add_story(scenario, runs, seed);
     }

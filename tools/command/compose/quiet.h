@@ -11,8 +11,8 @@
  * Each family of such runs has its own absences and interludes. Its first seeds
  * take the rows of a table in their order. Each further lap through that table
  * shifts the absence, recovery and duty of every row, until each interlude has
- * met every combination of them. The family of partial partitions has no
- * phases: see shapes.h. */
+ * met every combination of them. Three families have no phases: see
+ * shapes.h, episodes.h and delays.h. */
 #ifndef TOOLS_COMPOSE_QUIET_H
 #define TOOLS_COMPOSE_QUIET_H
 
@@ -26,6 +26,8 @@ enum quiet_family {
     QUIET_REPLIES,    /* Old messages arrive when they could pass for new. */
     QUIET_ROLES,      /* Its own role has changed while it was away. */
     QUIET_REQUESTS,   /* An operator asks a node that does not lead. */
+    QUIET_EPISODES,   /* One fault strikes one step of a short episode. */
+    QUIET_DELAYS,     /* All links are slow. */
     QUIET_FAMILIES
 };
 

@@ -19,6 +19,7 @@
 #include "tools/command/report/remark_counts.h"
 #include "tools/command/report/samples_json.h"
 #include "tools/command/report/scope.h"
+#include "tools/command/report/sites_json.h"
 
 /* This much of a worker's last line on standard error is quoted. */
 #define LAST_LINE_SIZE 191
@@ -154,6 +155,9 @@ void outcome_clear(struct outcome *outcome)
     }
     free(outcome->samples);
     outcome->samples = NULL;
+    free(outcome->sites);
+    outcome->sites = NULL;
+    outcome->n_sites = 0;
     lines_clear(&outcome->lines);
     free(outcome->cost);
     outcome->cost = NULL;
@@ -176,6 +180,7 @@ static const struct field outcome_fields[] = {
     {"struck_nemeses", FIELD_HASH, AT(struck.nemeses)},
     {"points", FIELD_HASH, AT(points)},
     {"log_relations", FIELD_HASH, AT(log_relations)},
+    {"largest_batch", FIELD_NUMBER, AT(largest_batch)},
     {"lacks", FIELD_FEATURES, AT(lacks)},
     {"is_without", FIELD_FEATURES, AT(lacks_optional)},
     {"guesses", FIELD_STRINGS, AT(guesses)},
@@ -387,6 +392,9 @@ static enum outcome_line read_line(const cJSON *line, struct outcome *outcome,
         outcome->counts[i] = run_counts_read(line, i);
     }
     outcome->properties = property_counts_read(line);
+    const struct sim_sites sites = sites_json_read(line);
+    outcome->sites = sites.items;
+    outcome->n_sites = sites.count;
     if (!lines_read(&outcome->lines, line)) {
         return OUTCOME_GARBAGE;
     }

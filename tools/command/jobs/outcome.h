@@ -5,6 +5,7 @@
 
 #include "sim/base/remarks.h"
 #include "sim/run/samples.h"
+#include "sim/world/sites.h"
 #include "tools/command/failure/failed_run.h"
 #include "tools/command/failure/replay.h"
 #include "tools/command/program/cost.h"
@@ -69,6 +70,9 @@ struct outcome {
     struct sim_struck struck; /* Masks of the faults that happened. */
     uint64_t points;        /* POINT_BIT() of each point reached, for a test. */
     uint64_t log_relations; /* See sim/coverage/relations.h; for a test. */
+    uint64_t largest_batch; /* Most entries that a follower took at once. */
+    struct sim_site *sites; /* With --episode-sites. Owned. */
+    size_t n_sites;
     uint64_t counts[RUN_COUNTS];       /* Counters of unusual events. */
     struct property_counts properties; /* Evaluations of each property. */
     struct outcome_metrics metrics;

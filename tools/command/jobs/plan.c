@@ -1,5 +1,6 @@
 #include "tools/command/jobs/plan.h"
 
+#include <assert.h>
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
@@ -158,8 +159,13 @@ static struct job *begin_batch(struct planner *planner,
         .remarks = &pending->batch.remarks,
         .take = take_outcome,
         .end = end_batch};
+    struct seeds seeds = batch->seeds;
+    if (item->seed_list != NULL) {
+        assert(n_seeds == 1);
+        seeds.first = seeds.last = item->seed_list[seeds.first - 1];
+    }
     pending->job.request.seeds =
-        (struct option_seeds){.given = true, .range = batch->seeds};
+        (struct option_seeds){.given = true, .range = seeds};
     pending->planner = planner;
     pending->n_open = 1;
     pending->batch = *batch;

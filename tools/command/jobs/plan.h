@@ -27,6 +27,9 @@ struct plan_item {
     bool is_scratch;     /* `path` is deleted when the command ends */
     uint32_t batch_size; /* seeds per batch; 0: the default */
     struct plan_turns turns;
+    /* Unless NULL, the range and the batches have positions in this list, from
+     * 1, in place of seeds. That needs a `batch_size` of 1. */
+    const uint64_t *seed_list;
     /* Unless NULL, `take` gets each failure only after its examination. */
     const struct examiner *examiner;
 };

@@ -50,6 +50,7 @@ static const struct flag assumptions[] = {
     {"heartbeats_apart", SIM_ASSUMES_HEARTBEATS_APART},
     {"steady_clocks", SIM_ASSUMES_STEADY_CLOCKS},
     {"commits_on_half", SIM_ASSUMES_COMMITS_ON_HALF},
+    {"drops_requests", SIM_ASSUMES_DROPS_REQUESTS},
     {NULL, 0},
 };
 

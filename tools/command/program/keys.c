@@ -38,7 +38,9 @@ const struct help_line program_declaration_keys[] = {
      "`heartbeats_apart`: heartbeats name no previous entry. `steady_clocks`: "
      "its service reads by lease, so portable runs keep the monotonic clocks "
      "together. `commits_on_half`: half of an even number of voters are a "
-     "quorum, except in elections and during a change of the members."},
+     "quorum, except in elections and during a change of the members. "
+     "`drops_requests`: even a healthy cluster may leave a request "
+     "unanswered."},
     {"promises", "List of the settings that it obeys, and is held to: "
                  "`timeouts`, `message_limits`, `catch_up`. With "
                  "`follower_reads`, every member serves reads."},

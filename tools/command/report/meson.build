@@ -25,6 +25,7 @@ command_sources += files(
   'run_counts.c',
   'samples_json.c',
   'scope.c',
+  'sites_json.c',
   'timeline.c',
   'timeline_requests.c',
   'wording.c',

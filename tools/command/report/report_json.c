@@ -25,6 +25,7 @@
 #include "tools/command/report/run_counts.h"
 #include "tools/command/report/samples_json.h"
 #include "tools/command/report/scope.h"
+#include "tools/command/report/sites_json.h"
 
 static void put_metrics(struct sim_json_writer *json,
                         const struct runner_outcome *outcome)
@@ -373,7 +374,10 @@ static void put_ending(struct sim_json_writer *json,
     if (report->options->is_brief && report->options->keeps_coverage) {
         sim_json_put_hash(json, "points", points_reached(result));
         sim_json_put_hash(json, "log_relations", result->log_relations);
+        sim_json_put_number(json, "largest_batch",
+                            report->outcome->largest_batch);
     }
+    sites_json_put(json, report->options->sites);
     if (result->verdict == SIM_VERDICT_CONTRACT) {
         sim_json_put_text(json, "contract", result->contract);
         json_put_if_any(json, "headline", result->headline);

@@ -34,13 +34,16 @@ struct run_request {
     struct strvec allow;            /* Checks whose failures are waived. */
     struct option_number max_steps; /* Limit on simulated events. */
     uint64_t max_time_us;           /* Limit on virtual time, or 0. */
-    uint64_t memory_bytes;          /* Limit on this process, or 0. */
-    const char *without;            /* Faults to omit: "/nemeses/3", or NULL. */
-    bool no_checks;                 /* Whether to check no property. */
-    uint64_t double_check;          /* N: every Nth seed runs twice; 0: none. */
-    char draws[DRAWS_SIZE];         /* Seeds of random settings, or "". */
-    bool until_failure;             /* Whether to stop at the first failure. */
-    struct option_seeds seeds;      /* The range of seeds to run. */
+    /* The election timeout to which an episode is scaled, if the report is to
+     * list its sites for single faults; or else 0. */
+    uint64_t episode_timeout_us;
+    uint64_t memory_bytes;     /* Limit on this process, or 0. */
+    const char *without;       /* Faults to omit: "/nemeses/3", or NULL. */
+    bool no_checks;            /* Whether to check no property. */
+    uint64_t double_check;     /* N: every Nth seed runs twice; 0: none. */
+    char draws[DRAWS_SIZE];    /* Seeds of random settings, or "". */
+    bool until_failure;        /* Whether to stop at the first failure. */
+    struct option_seeds seeds; /* The range of seeds to run. */
     struct sim_continuation continuation; /* The failures to go on after. */
     bool keep_going;   /* Whether to repeat a run past each survivable check. */
     bool spares_nodes; /* See runner_keep_failed_nodes(). */
@@ -380,6 +383,15 @@ static const struct option_row run_request_rows[] = {
      .commands = "run",
      .help = "Do not destroy the nodes after a run that has not passed, so "
              "that a crash there does not hide its failure."},
+    {.name = "episode-sites",
+     .value = "TIME",
+     .is_for_workers = true,
+     .type = &option_duration,
+     .offset = offsetof(struct run_request, episode_timeout_us),
+     .forwarding = FORWARD_TO_WORKERS,
+     .commands = "run",
+     .help = "With --json: list the steps and messages of an episode of "
+             "test/single-faults, whose shortest election timeout is TIME."},
     {.name = "per-message",
      .is_for_workers = true,
      OPTION_FIELD(struct run_request, by_message),

@@ -18,6 +18,7 @@
 #include "sim/run/symptoms.h"
 #include "sim/trace/listener.h"
 #include "sim/world/monitor.h"
+#include "sim/world/sites.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/guard/guard.h"
 #include "tools/command/guard/leaks.h"
@@ -339,6 +340,7 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
         sim_simulation_keep_contents(simulation);
     }
     sim_simulation_listen(simulation, options->listener);
+    sim_simulation_list_sites(simulation, options->sites);
     program_follow(live.options.node_type, simulation);
     bool is_program = program_is_type(live.options.node_type);
     death_watch_steps(simulation);
@@ -372,6 +374,10 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
     }
     describe_end(simulation, options, outcome);
     sim_simulation_list_failures(simulation, &outcome->failures);
+    outcome->largest_batch = sim_simulation_largest_batch(simulation);
+    if (options->sites != NULL) {
+        sim_sites_trim(options->sites);
+    }
     return simulation;
 }
 

@@ -66,6 +66,7 @@ struct runner_options {
     struct sim_samples *samples; /* Gets measured waits, unless run twice. */
     struct tail *tail; /* Gets the last steps, for runner_last_steps(). */
     struct runner_inspector *inspector; /* Called by runner_explain(). */
+    struct sim_sites *sites;            /* Gets those of single faults. */
     struct sim_listener *listener;      /* Gets the faults and the leaders. */
 };
 
@@ -73,6 +74,7 @@ struct runner_outcome {
     struct sim_result result;
     struct sim_failures failures; /* All that it has failed before its end. */
     uint64_t wall_us;             /* How long the run took. */
+    uint64_t largest_batch; /* Most entries that a follower took at once. */
     struct runner_checkpoint {
         uint64_t slices; /* Length, in units of 256 steps; 0: none. */
         uint64_t hash;   /* Hash of those steps. */

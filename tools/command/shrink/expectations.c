@@ -75,7 +75,7 @@ void shrink_expectations(struct cJSON *scenario, struct failure *failure)
     keep_unmet(expect, FAILURE_WHOLE_RUN, failure,
                (const char *const[]){"progress_within", "keeps_promises",
                                      "despite_faults", "settles", "no_leaks",
-                                     NULL});
+                                     "loses_no_request", NULL});
     keep_unmet_windows(expect, failure);
     if (expect->child == NULL) {
         drop(scenario, "expect");

@@ -38,7 +38,8 @@ static bool is_given(const struct edit_site *site)
     if (is_in(site, "expect")) {
         return !is_named(site, "keeps_promises") &&
                !is_named(site, "despite_faults") &&
-               !is_named(site, "settles") && !is_named(site, "no_leaks");
+               !is_named(site, "settles") && !is_named(site, "no_leaks") &&
+               !is_named(site, "loses_no_request");
     }
     return (is_in(site, "initial") && site->depth > 1) ||
            is_named(site, "clock_drift") || is_named(site, "fifo") ||

@@ -57,6 +57,26 @@ bool test_attack_is_for(const struct test_attack *attack, const char *rule)
     return is_named || attack->rules[0] == NULL;
 }
 
+const struct test_attack *test_attack_in_batches(void)
+{
+    const struct test_attack *last = &test_attacks[test_n_attacks - 1];
+    assert(strcmp(last->name, "attacks/figure-8-in-batches") == 0);
+    return last;
+}
+
+char *test_attack_with_backlog(const char *text, uint64_t n_entries)
+{
+    cJSON *tree = cJSON_Parse(text);
+    cJSON *writer = cJSON_GetArrayItem(json_member(tree, "nemeses"), 0);
+    if (writer != NULL) { /* --set may have taken it away. */
+        uint64_t span_us = time_of(writer, "until") - time_of(writer, "from");
+        put_time(writer, "every", span_us / n_entries + 1);
+    }
+    char *changed = json_print(tree);
+    cJSON_Delete(tree);
+    return changed;
+}
+
 /* NOLINTNEXTLINE(misc-no-recursion): JSON is nested. */
 static void substitute_nodes(cJSON *item, uint32_t offender, uint32_t rival)
 {

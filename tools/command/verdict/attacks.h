@@ -27,6 +27,17 @@ extern const size_t test_n_attacks;
 
 bool test_attack_is_for(const struct test_attack *attack, const char *rule);
 
+/* The old entries that the shipped file of the next attack leaves in a log. */
+#define TEST_USUAL_BACKLOG 150u
+
+/* Returns the attack that plays Figure 8 with more entries than one message
+ * has. */
+const struct test_attack *test_attack_in_batches(void);
+
+/* Returns that attack's valid `text` with about so many entries, to be freed.
+ */
+char *test_attack_with_backlog(const char *text, uint64_t n_entries);
+
 /* Returns a scenario's text, to be freed, that runs as `base` does with this
  * seed up to the violation, and then plays `attack`. Both texts are valid
  * scenarios. `rival` picks the attack's node 2: an index from 0 into the nodes

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "tools/command/cli/scratch.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/failure/failure.h"
@@ -22,6 +23,11 @@
  * (a node in a child process) is too slow for more than two. */
 #define MAX_ORIGINS 8u
 #define MAX_ORIGINS_OF_PROGRAM 2u
+
+/* A Raft without a limit on its batches gets no larger backlog than this. Each
+ * entry costs a program a connection of its own. */
+#define MAX_BACKLOG 6000u
+#define MAX_BACKLOG_OF_PROGRAM 900u
 
 /* A run that broke the rule, from which attacks begin. */
 struct attack_origin {
@@ -245,15 +251,19 @@ static void add_appended_attacks(struct attack_series *series,
     free(base);
 }
 
+static struct test_entry entry_of(const struct test_attack *attack)
+{
+    return (struct test_entry){
+        {attack->name, attack->needs, .min_nodes = attack->new_cluster_nodes},
+        .topic = test_topic_of(TOPIC_FOLLOW_UP)};
+}
+
 static void add_new_cluster_attacks(struct attack_series *series)
 {
     uint32_t topic = test_topic_of(TOPIC_FOLLOW_UP);
     for (size_t i = 0; i < test_n_attacks; i++) {
         const struct test_attack *attack = &test_attacks[i];
-        const struct test_entry entry = {
-            {attack->name, attack->needs,
-             .min_nodes = attack->new_cluster_nodes},
-            .topic = topic};
+        const struct test_entry entry = entry_of(attack);
         if (attack->new_cluster_nodes > 0 &&
             test_attack_is_for(attack, series->rule) &&
             test_plan_check(&series->stage.test->plan, &entry) ==
@@ -322,6 +332,49 @@ static bool attack(struct test *test, struct attack_series *series,
     return test_stage_run(&series->stage) || series->has_harmed;
 }
 
+/* Figure 8 needs more old entries than fit into one message, or they would be
+ * committed together with the leader's own. The largest batch so far may only
+ * be all that there was to send, so the backlog grows until the batch no longer
+ * does. Returns whether all of these runs were made, or one did harm. */
+static bool attack_with_backlogs(struct test *test,
+                                 struct attack_series *series)
+{
+    const struct test_attack *attack = test_attack_in_batches();
+    const struct test_entry entry = entry_of(attack);
+    if (!test_attack_is_for(attack, series->rule) ||
+        test->plan.target.limits_commands ||
+        test_plan_check(&test->plan, &entry) != TEST_NOT_OMITTED) {
+        return true;
+    }
+
+    uint64_t limit =
+        test->plan.target.is_program ? MAX_BACKLOG_OF_PROGRAM : MAX_BACKLOG;
+    uint64_t backlog = TEST_USUAL_BACKLOG;
+    bool goes_on = true;
+    while (goes_on && !series->has_harmed &&
+           backlog < sim_min(limit, 2 * test->largest_batch)) {
+        backlog = sim_min(limit, 3 * test->largest_batch);
+        struct test_source source = {entry.topic, .name = attack->name};
+        char *usual = test_read_adapted(test, &source, 1, true);
+        char *text =
+            usual != NULL ? test_attack_with_backlog(usual, backlog) : NULL;
+        source.file = text != NULL ? scratch_write(&test->scratch,
+                                                   "figure-8-in-batches", text)
+                                   : NULL;
+        free(text);
+        free(usual);
+        if (source.file == NULL) {
+            test->end = DRIVER_GIVEN_UP;
+            return false;
+        }
+        series->stage = test_stage_new(test, true);
+        series->stage.take = take_attack_outcome;
+        test_stage_add(&series->stage, source, 1, NEW_CLUSTER_SEEDS);
+        goes_on = test_stage_run(&series->stage);
+    }
+    return goes_on || series->has_harmed;
+}
+
 static void attack_rule(struct test *test, struct test_broken_rule *broken)
 {
     struct attack_series series = {.rule = broken->origins[0].violation.rule};
@@ -330,7 +383,8 @@ static void attack_rule(struct test *test, struct test_broken_rule *broken)
                broken->n_origins - done) &&
         (done > 0 ||
          (attack(test, &series, NULL, 0) &&
-          attack(test, &series, series.new_origins, series.n_new_origins)))) {
+          attack(test, &series, series.new_origins, series.n_new_origins) &&
+          attack_with_backlogs(test, &series)))) {
         broken->n_attacked = broken->n_origins;
     }
     broken->has_harmed = series.has_harmed;

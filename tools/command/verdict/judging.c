@@ -44,12 +44,15 @@ static void add_slices(struct plan_items *list, const struct test *test,
         const struct test_entry *entry = &test->plan.entries[slice->entry];
         const struct test_source source = {entry->topic, slice->entry,
                                            .name = entry->scenario.name};
-        if (slice->n_seeds > 0) {
+        bool is_single = test_is_of_single_faults(entry);
+        if (slice->n_seeds > 0 &&
+            (!is_single || test->plan.single_faults != NULL)) {
             struct plan_item item = test_item(test, &source);
             item.request.seeds.range = (struct seeds){
                 slice->first_seed, slice->first_seed + (slice->n_seeds - 1)};
             item.batch_size = slice->batch_size;
             item.turns = slice->turns;
+            item.seed_list = is_single ? test->plan.single_faults : NULL;
             SIM_PUSH(list->items, list->count, list->capacity, item);
         }
     }

@@ -14,6 +14,7 @@ command_sources += files(
   'retries.c',
   'schedule.c',
   'search.c',
+  'single_faults.c',
   'stage.c',
   'topics.c',
   'verdict.c',

@@ -201,7 +201,9 @@ static struct test_generated generated_runs(const struct test_plan *plan)
         const struct test_entry *entry = &plan->entries[i];
         bool is_first = entry->scenario.family == QUIET_RETURNS;
         generated.has_quiet |= is_running_quiet(entry) && is_first;
+        bool is_single = test_is_of_single_faults(entry);
         generated.has_families |= is_running_quiet(entry) && !is_first;
+        generated.has_episodes |= is_running_quiet(entry) && is_single;
     }
     return generated;
 }
@@ -236,6 +238,7 @@ static void require_seeds(struct test_plan *plan)
 {
     const struct test_generated generated = generated_runs(plan);
     uint32_t n_replaced = 0;
+    struct test_entry *addition = NULL;
     for (size_t i = 0; i < plan->count; i++) {
         struct test_entry *entry = &plan->entries[i];
         if (entry->omission != TEST_NOT_OMITTED ||
@@ -247,11 +250,20 @@ static void require_seeds(struct test_plan *plan)
         uint32_t kept = test_required_seeds(&entry->scenario, generated);
         entry->required_seeds =
             kept == 0 && find_running(plan, entry->topic, 1) == NULL ? 1 : kept;
+        if (entry->scenario.is_addition) {
+            addition = entry;
+            continue;
+        }
         plan->required_runs += all;
         n_replaced += all - entry->required_seeds;
         if (entry->required_seeds == 0) {
             entry->omission = OMITTED_FOR_COMPOSED;
         }
+    }
+    if (addition != NULL) {
+        addition->required_seeds =
+            (uint32_t)sim_min(addition->required_seeds, n_replaced);
+        n_replaced -= addition->required_seeds;
     }
     deal_seeds(plan, n_replaced);
 }
@@ -302,4 +314,5 @@ void test_plan_clear(struct test_plan *plan)
     free(plan->folder);
     strvec_free(&plan->swarms);
     free(plan->entries);
+    free(plan->single_faults);
 }

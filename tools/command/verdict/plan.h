@@ -49,6 +49,11 @@ struct test_plan {
     struct test_entry *entries; /* In the order of the topics. */
     size_t count, capacity;
     uint64_t required_runs; /* Sum of all required seeds. */
+
+    /* The seeds of the single faults in their order. Owned; NULL until they are
+     * found. In a schedule, that entry's seeds are positions in this list. */
+    uint64_t *single_faults;
+    size_t n_single_faults;
 };
 
 /* Makes the entries, and records in the verdict what each topic requires and
@@ -58,6 +63,11 @@ void test_plan_make(struct test_plan *plan, struct test_verdict *verdict);
 /* Returns why the target or --set rules the entry out, or TEST_NOT_OMITTED. */
 enum test_omission test_plan_check(const struct test_plan *plan,
                                    const struct test_entry *entry);
+
+static inline bool test_is_of_single_faults(const struct test_entry *entry)
+{
+    return entry->scenario.family == QUIET_EPISODES;
+}
 
 /* Returns the quiet runs of a scenario with the rank TEST_QUIET. */
 struct quiet_runs test_quiet_runs(const struct test_plan *plan,

@@ -1,6 +1,7 @@
 #include "tools/command/verdict/reasons.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 
 #include "sim/base/text.h"
 #include "tools/command/report/features.h"
@@ -134,7 +135,8 @@ void test_add_why_undecided(struct sim_text *text,
     }
 }
 
-void test_add_pairs(struct sim_text *text, const struct test_verdict *verdict)
+/* Appends nothing for a failed test, or for a shard. */
+static void add_pairs(struct sim_text *text, const struct test_verdict *verdict)
 {
     const struct test_pairs *pairs = &verdict->pairs;
     uint64_t all = pairs->n_kinds * pairs->n_kinds;
@@ -161,4 +163,33 @@ void test_add_pairs(struct sim_text *text, const struct test_verdict *verdict)
                      " It met %" PRIu64 " of %" PRIu64 " pairs of conditions.",
                      test_pairs_met(pairs), pairs->n_combinations);
     }
+}
+
+void test_add_single_faults(struct sim_text *text,
+                            const struct test_verdict *verdict)
+{
+    uint64_t runs = verdict->runs[test_topic_of(TOPIC_SINGLE_FAULTS)];
+    if (runs == 0 || verdict->n_episodes == 0) {
+        return;
+    }
+    if (runs >= verdict->n_single_faults) {
+        sim_text_put(text, "all ");
+    } else {
+        sim_text_add(text, "%s of the ", sim_with_commas(runs).text);
+    }
+    sim_text_add(text, "%s single faults of %s",
+                 sim_with_commas(verdict->n_single_faults).text,
+                 sim_count(verdict->n_episodes, "episode").text);
+}
+
+void test_add_search(struct sim_text *text, const struct test_verdict *verdict)
+{
+    struct sim_text single = {0};
+    add_pairs(text, verdict);
+    test_add_single_faults(&single, verdict);
+    if (single.size > 0) {
+        sim_text_add(text, "%s tried %s.", text->size > 0 ? " It" : "The test",
+                     single.bytes);
+    }
+    free(single.bytes);
 }

@@ -19,8 +19,13 @@ void test_add_why_untested(struct sim_text *text,
 void test_add_why_undecided(struct sim_text *text,
                             const struct test_verdict *verdict);
 
-/* Appends how many ordered pairs of fault kinds the runs have tried. Appends
- * nothing for a failed test, or for a shard (a part of a test). */
-void test_add_pairs(struct sim_text *text, const struct test_verdict *verdict);
+/* Appends the sentences on how many pairs of fault kinds and how many single
+ * faults the runs have tried. */
+void test_add_search(struct sim_text *text, const struct test_verdict *verdict);
+
+/* Appends how many single faults were tried, as in "all 1,825 single faults of
+ * 9 episodes". Appends nothing if there was none. */
+void test_add_single_faults(struct sim_text *text,
+                            const struct test_verdict *verdict);
 
 #endif

@@ -81,6 +81,9 @@ static void note_run(struct test *test, struct retry run,
                      const struct outcome *outcome)
 {
     struct test_entry *entry = &test->plan.entries[run.entry];
+    if (test_is_of_single_faults(entry)) {
+        return; /* Its steps were taken from a run. */
+    }
     if (entry->scenario.rank == TEST_QUIET) {
         note_quiet_run(&test->plan, entry, run.seed, outcome);
         return;

@@ -31,6 +31,11 @@ static const uint32_t worths[TEST_RANKS] = {
 #define SWARM_PERIOD_OF_PROGRAM 60u
 #define SCRIPT_PERIOD 90u
 
+/* The single faults have a turn in each round, and all other periods are then
+ * multiplied by this. That gives them about a quarter of a library's runs, and
+ * half of a program's. */
+#define SINGLE_FAULTS_STRETCH 3u
+
 #define SCRIPT_BATCH_SIZE 2u
 #define SCRIPT_LAST_SEED 50u
 
@@ -63,6 +68,11 @@ static uint64_t price_of(const struct test_plan *plan, size_t index,
     assert(scenario->cost > 0);
     if (index == 0 && seed <= OPENING_SEEDS) {
         return 0;
+    }
+    /* Their episodes have to be run first, which a test that fails is spared.
+     */
+    if (test_is_of_single_faults(&plan->entries[index])) {
+        return UINT64_MAX - 1;
     }
     uint64_t wear = test_is_generated(scenario) ? seed : seed * seed;
     /* A further family of quiet runs is for a few defects that others miss. */
@@ -127,6 +137,13 @@ static struct test_slice further_seeds(const struct test_plan *plan,
     bool is_program = plan->target.is_program;
     struct test_slice slice = {index, entry->required_seeds + 1, UINT64_MAX,
                                .batch_size = SCRIPT_BATCH_SIZE};
+    if (test_is_of_single_faults(entry)) {
+        slice.n_seeds = plan->n_single_faults -
+                        sim_min(plan->n_single_faults, entry->required_seeds);
+        slice.batch_size = 1;
+        slice.turns.period = 1;
+        return slice;
+    }
     if (test_topics[entry->topic].kind == TOPIC_SWARMS) {
         slice.first_seed = first_seed;
         slice.batch_size = test_swarm_batch_size(entry->scenario.name);
@@ -141,7 +158,8 @@ static struct test_slice further_seeds(const struct test_plan *plan,
             is_program ? COMPOSED_PERIOD_OF_PROGRAM : COMPOSED_PERIOD;
     } else if (entry->scenario.rank == TEST_QUIET) {
         slice.first_seed = sim_max(slice.first_seed, first_seed);
-        slice.turns.period = entry->scenario.family == QUIET_RETURNS
+        slice.turns.period = entry->scenario.family == QUIET_RETURNS ||
+                                     entry->scenario.family == QUIET_DELAYS
                                  ? QUIET_PERIOD
                              : is_program ? FAMILY_PERIOD_OF_PROGRAM
                                           : FAMILY_PERIOD;
@@ -160,6 +178,7 @@ static struct test_slice further_seeds(const struct test_plan *plan,
         slice.batch_size *= JOINED_TURNS;
         slice.turns.period *= JOINED_TURNS;
     }
+    slice.turns.period *= plan->n_single_faults > 0 ? SINGLE_FAULTS_STRETCH : 1;
     return slice;
 }
 

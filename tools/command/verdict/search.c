@@ -28,12 +28,15 @@ static void add_slices(struct test_stage *stage,
 {
     for (size_t i = first; i < schedule->count; i++) {
         const struct test_slice *slice = &schedule->slices[i];
-        if (slice->n_seeds > 0) {
+        const struct test_plan *plan = &stage->test->plan;
+        bool is_single = test_is_of_single_faults(&plan->entries[slice->entry]);
+        if (slice->n_seeds > 0 && (!is_single || plan->single_faults != NULL)) {
             struct plan_item *item =
                 test_stage_add(stage, scenario_at(stage->test, slice->entry),
                                slice->first_seed, slice->n_seeds);
             item->batch_size = slice->batch_size;
             item->turns = slice->turns;
+            item->seed_list = is_single ? plan->single_faults : NULL;
         }
     }
 }
@@ -71,6 +74,17 @@ static bool take_required(struct test_stage *self,
     return !test_has_attacks(self->test);
 }
 
+/* Finds the single faults when their turn has come. Returns false if the test
+ * or its time has ended meanwhile. */
+static bool prepare_entry(struct test *test, size_t index)
+{
+    const struct test_entry *entry = &test->plan.entries[index];
+    return !test_is_of_single_faults(entry) ||
+           entry->omission != TEST_NOT_OMITTED ||
+           test->plan.single_faults != NULL ||
+           test_find_single_faults(test, index);
+}
+
 static void run_required(struct test *test)
 {
     struct test_schedule schedule =
@@ -79,10 +93,14 @@ static void run_required(struct test *test)
     test->pace.all_runs = schedule.count;
     test->floor_began_us = wall_clock_us();
     while (goes_on && test->verdict.required_made < schedule.count) {
+        size_t next = (size_t)test->verdict.required_made;
+        if (!prepare_entry(test, schedule.slices[next].entry)) {
+            break;
+        }
         struct test_stage stage = test_stage_new(test, true);
         stage.take = take_required;
-        add_slices(&stage, &schedule, (size_t)test->verdict.required_made);
-        goes_on = test_stage_run(&stage) && test_has_attacks(test);
+        add_slices(&stage, &schedule, next);
+        goes_on = test_stage_run(&stage) && test->verdict.required_made > next;
         test_follow_up(test);
     }
     if (test->budget.runs > 0) {
@@ -104,6 +122,13 @@ static uint64_t count_seeds(const struct test_stage *stage)
 
 static void run_further_seeds(struct test *test)
 {
+    /* A shard may have had none of the required single faults. */
+    bool has_rounds =
+        test->budget.runs == 0 || test->budget.runs > test->plan.required_runs;
+    for (size_t i = 0; has_rounds && i < test->plan.count; i++) {
+        prepare_entry(test, i);
+    }
+
     struct test_schedule schedule =
         test_schedule_rounds(&test->plan, test->budget);
     struct test_stage stage = test_stage_new(test, false);

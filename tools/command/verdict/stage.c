@@ -188,7 +188,9 @@ void test_take_run(struct test *test, const struct test_source *source,
     struct test_verdict *verdict = &test->verdict;
     uint32_t topic = source->topic;
     enum test_topic_kind kind = test_topics[topic].kind;
+    bool is_quiet = kind == TOPIC_QUIET || kind == TOPIC_SINGLE_FAULTS;
     test->n_steps += outcome->steps;
+    test->largest_batch = sim_max(test->largest_batch, outcome->largest_batch);
     verdict->runs[topic]++;
     verdict->scope.rules_off |= outcome->rules_off;
     implementation_join_guesses(&verdict->guesses, &outcome->guesses);
@@ -203,9 +205,8 @@ void test_take_run(struct test *test, const struct test_source *source,
         verdict->log_relations |= outcome->log_relations;
         for (size_t i = 0; i < RUN_COUNTS; i++) {
             /* A generated run tests much besides the fault that may stay. */
-            bool needs_no_fault =
-                i == RUN_COUNT_NO_LASTING_FAULT &&
-                (kind == TOPIC_COMPOSED || kind == TOPIC_QUIET);
+            bool needs_no_fault = i == RUN_COUNT_NO_LASTING_FAULT &&
+                                  (kind == TOPIC_COMPOSED || is_quiet);
             verdict->counts[i][topic] +=
                 needs_no_fault ? outcome->was_idle : outcome->counts[i];
         }
@@ -215,7 +216,7 @@ void test_take_run(struct test *test, const struct test_source *source,
                             : &test->plan.entries[source->entry].repeats;
     char *faults =
         kind == TOPIC_COMPOSED ? take_composed(test, outcome)
-        : kind == TOPIC_QUIET
+        : is_quiet
             ? quiet_describe(
                   test_quiet_runs(&test->plan,
                                   &test->plan.entries[source->entry].scenario),

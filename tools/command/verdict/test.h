@@ -53,6 +53,7 @@ struct test {
     uint64_t floor_began_us; /* Wall clock when the first of them began. */
     uint64_t n_left_open;    /* Runs that the last comparison has left open. */
     bool has_hung;           /* A step has hung, and that may be new. */
+    uint64_t largest_batch;  /* The largest of any run so far. */
     uint64_t n_steps;        /* Steps of all runs so far. */
     uint64_t probed_timeout_us; /* The shortest election timeout, or 0. */
     bool has_told_pace;         /* Whether the user knows that they are slow. */
@@ -77,6 +78,10 @@ bool test_search(struct test *test);
 /* Measures the Raft's own election timeout. Returns 0 if it obeys the one that
  * it is given, or if that cannot be found out (probe.c). */
 uint64_t test_find_timeout_us(struct test *test);
+
+/* Runs the episodes of the plan's entry, and sets the plan's `single_faults`.
+ * Returns false if the test or its time has ended (single_faults.c). */
+bool test_find_single_faults(struct test *test, size_t entry);
 
 /* Retries the required scenarios that have missed their point, and records
  * those that still do (retries.c). */

@@ -11,6 +11,7 @@
 #define REPLACED .composed_seeds = UINT32_MAX
 #define QUIET(seeds) .quiet_seeds = (seeds)
 #define FAMILIES(seeds) .family_seeds = (seeds)
+#define EPISODE(seeds) .episode_seeds = (seeds)
 #define FAMILY(name) .rank = TEST_QUIET, .family = QUIET_##name, ON(3)
 #define UNLIMITED .is_unlimited = true
 #define ONCE .seeds = 1
@@ -30,16 +31,17 @@ const struct test_topic test_topics[] = {
     {.name = "churn",
      .about = "Each leader is deposed after a few commands, so logs diverge "
               "and replies come late.",
-     SCENARIOS({"churn", 8, FOR(TRUNCATION), DENSE, WITH_STATE, QUIET(1)},
-               {"churn-reads", 19, FOR(READ), .needs = SIM_FEATURE_READS, DENSE,
-                .seeds = 5, QUIET(2)},
-               {"churn-members", 8, FOR(CHANGE), .needs = MEMBERS, DENSE,
-                WITH_STATE, .seeds = 4, QUIET(1)})},
+     SCENARIOS(
+         {"churn", 8, FOR(TRUNCATION), DENSE, WITH_STATE, QUIET(1), EPISODE(1)},
+         {"churn-reads", 19, FOR(READ), .needs = SIM_FEATURE_READS, DENSE,
+          .seeds = 5, QUIET(2)},
+         {"churn-members", 8, FOR(CHANGE), .needs = MEMBERS, DENSE, WITH_STATE,
+          .seeds = 4, QUIET(1)})},
     {.name = "minority-down",
      .about = "A minority crashes and stays down.",
      .proves_tolerance = true,
      SCENARIOS({"followers-down", 14, FOR(COMMIT), REPLACED},
-               {"leader-down", 6, FOR(NEW_LEADER)},
+               {"leader-down", 6, FOR(NEW_LEADER), EPISODE(2)},
                {"followers-down-long", 17, FOR(COMMIT), ON(3)})},
     {.name = "minority-cut-off",
      .about = "A minority is cut off and stays so.",
@@ -109,6 +111,10 @@ const struct test_topic test_topics[] = {
      .about = "A run is made twice and compared step by step.",
      SCENARIOS({"determinism", 6, FOR(RESTART), ONCE}),
      .runs_twice = true},
+    {.name = "healthy",
+     .about = "Bursts of requests wait together, and none may be lost.",
+     SCENARIOS({"bursts", 7, FOR(ANSWER), ON(3), UNIQUE, UNLIMITED, WITH_STATE,
+                .is_addition = true})},
     {.name = "single-node",
      .about = "A cluster of one node commits, crashes and commits again.",
      SCENARIOS({"single-node", 2, FOR(RESTART), ON(1), UNIQUE}),
@@ -268,6 +274,14 @@ const struct test_topic test_topics[] = {
                {"quiet-replies", 4, FAMILY(REPLIES)},
                {"quiet-roles", 5, FAMILY(ROLES), .needs = MEMBERS, WITH_STATE},
                {"quiet-requests", 5, FAMILY(REQUESTS), WITH_STATE})},
+    {.name = "single-faults",
+     .kind = TOPIC_SINGLE_FAULTS,
+     .about = "One fault strikes each step of a few short episodes in turn.",
+     SCENARIOS({"single-faults", 4, FAMILY(EPISODES)})},
+    {.name = "slow-links",
+     .kind = TOPIC_QUIET,
+     .about = "All links are slow, by each delay up to the election timeout.",
+     SCENARIOS({"slow-links", 3, FAMILY(DELAYS)})},
     {.name = "follow-up",
      .kind = TOPIC_FOLLOW_UP,
      .about = "Runs that broke a rule are attacked, to see whether that does "
@@ -313,6 +327,7 @@ uint32_t test_required_seeds(const struct test_scenario *scenario,
     uint64_t replaced = generated.has_composed ? scenario->composed_seeds : 0;
     replaced += generated.has_quiet ? scenario->quiet_seeds : 0;
     replaced += generated.has_families ? scenario->family_seeds : 0;
+    replaced += generated.has_episodes ? scenario->episode_seeds : 0;
     return seeds > replaced ? seeds - (uint32_t)replaced : 0;
 }
 

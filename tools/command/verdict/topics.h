@@ -46,8 +46,11 @@ struct test_scenario {
     uint32_t seeds;
     /* The most of those seeds that each kind of generated run replaces, because
      * it finds the same defects. A test without such runs replaces none. */
-    uint32_t composed_seeds, quiet_seeds, family_seeds;
+    uint32_t composed_seeds, quiet_seeds, family_seeds, episode_seeds;
     enum quiet_family family; /* With the rank TEST_QUIET, which runs it has. */
+    /* Its seeds are taken from the generated runs, as it is newer than they
+     * are. */
+    bool is_addition;
     bool is_unlimited;     /* Whether a long test runs ever more seeds of it. */
     bool has_large_values; /* Whether values have TEST_LARGE_VALUE_BYTES. */
     enum point point;      /* The situation that it is for. */
@@ -57,11 +60,12 @@ struct test_scenario {
 
 /* Where the runs of a topic come from. Most topics are scripted. */
 enum test_topic_kind {
-    TOPIC_SCRIPTED,  /* Scenarios that were written for it. */
-    TOPIC_COMPOSED,  /* Scenarios that are generated from a seed. */
-    TOPIC_QUIET,     /* The same, but the cluster has to depend on one node. */
-    TOPIC_FOLLOW_UP, /* Faults that try to turn a broken rule into harm. */
-    TOPIC_SWARMS,    /* The shipped swarm*.json: fully random scenarios. */
+    TOPIC_SCRIPTED, /* Scenarios that were written for it. */
+    TOPIC_COMPOSED, /* Scenarios that are generated from a seed. */
+    TOPIC_QUIET,    /* The same, but the cluster has to depend on one node. */
+    TOPIC_SINGLE_FAULTS, /* Each fault at each step of a few episodes. */
+    TOPIC_FOLLOW_UP,     /* Faults that try to turn a broken rule into harm. */
+    TOPIC_SWARMS,        /* The shipped swarm*.json: fully random scenarios. */
 };
 
 struct test_topic {
@@ -108,9 +112,10 @@ bool test_is_generated(const struct test_scenario *scenario);
 struct test_generated {
     bool has_composed, has_quiet;
     bool has_families; /* The families of quiet runs after the first. */
+    bool has_episodes; /* The single faults. */
 };
 
-#define TEST_ALL_GENERATED ((struct test_generated){true, true, true})
+#define TEST_ALL_GENERATED ((struct test_generated){true, true, true, true})
 
 /* Returns how many seeds of the scenario a pass requires. */
 uint32_t test_required_seeds(const struct test_scenario *scenario,

@@ -52,7 +52,9 @@ struct topic_list test_topic_list(const struct test_verdict *verdict)
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         list.items[topic] = (struct topic_runs){
             sim_phrase("%s", test_topics[topic].name), verdict->runs[topic],
-            .has_rate = test_topics[topic].kind != TOPIC_FOLLOW_UP};
+            .has_rate = test_topics[topic].kind != TOPIC_FOLLOW_UP,
+            .has_single_faults =
+                test_topics[topic].kind == TOPIC_SINGLE_FAULTS};
     }
     return list;
 }

@@ -99,10 +99,12 @@ struct test_verdict {
     uint64_t counts[RUN_COUNTS][TEST_MAX_TOPICS];
     uint64_t required[TEST_MAX_TOPICS]; /* Required runs, of all shards. */
     uint64_t required_made;             /* Required runs that were made. */
-    uint64_t runs_asked;     /* Its share of --runs, or 0. Not in reports. */
-    uint64_t runs_not_made;  /* Those of --runs that it did not get to. */
-    uint64_t digest;         /* Sum of the hashes of non-attack runs. */
-    struct lines lines;      /* Line coverage, without attacks. */
+    uint64_t runs_asked;    /* Its share of --runs, or 0. Not in reports. */
+    uint64_t runs_not_made; /* Those of --runs that it did not get to. */
+    uint64_t digest;        /* Sum of the hashes of non-attack runs. */
+    struct lines lines;     /* Line coverage, without attacks. */
+    /* All single faults that there are, and the episodes that have any. */
+    uint64_t n_single_faults, n_episodes;
     struct test_pairs pairs; /* Which kind of fault has followed which. */
     struct findings findings;
     bool has_baseline;        /* Whether known causes are accepted. */

@@ -222,7 +222,8 @@ void declaration_put(struct sim_json_writer *line)
              {"members_at_commit", settings.features.members_at_commit},
              {"ticks", true}, {"late_messages", true},
              {"steady_clocks", settings.leases},
-             {"commits_on_half", settings.commits_on_half});
+             {"commits_on_half", settings.commits_on_half},
+             {"drops_requests", settings.drops_requests});
     PUT_LIST(line, "offers", {"snapshots", true}, {"reads", true},
              {"members", true}, {"joint", true}, {"transfer", true});
     if (settings.state) {

@@ -16,9 +16,11 @@
 #include "sim/node.h"
 #include "sim/run/double_check.h"
 #include "sim/run/samples.h"
+#include "sim/world/sites.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/strvec.h"
+#include "tools/command/compose/episodes.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/failure.h"
@@ -35,6 +37,7 @@
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/timeline.h"
 #include "tools/command/report/wording.h"
+#include "tools/command/runner/adapt.h"
 #include "tools/command/runner/draws.h"
 #include "tools/command/runner/other_rafts.h"
 #include "tools/command/runner/runner.h"
@@ -127,6 +130,7 @@ struct one_run {
     struct sim_remarks remarks;
     struct sim_expectations expectations;
     struct sim_samples samples;
+    struct sim_sites sites;
     struct sim_tables tables;
     struct tail tail;
     char *saved_path;
@@ -160,6 +164,13 @@ static void one_run_begin(struct one_run *one, const struct run *run,
     one->options.keeps_coverage = run->request.identify && run->request.lines;
     one->options.finds_blame = run->mode.finds_blame;
     one->options.tail = run->mode.keeps_tail ? &one->tail : NULL;
+    uint64_t timeout_us = run->request.episode_timeout_us;
+    if (timeout_us > 0) {
+        uint64_t usual_ms = adapt_usual_timeout_us() / 1000;
+        one->sites.from_us = EPISODE_FROM_MS * timeout_us / usual_ms;
+        one->sites.until_us = EPISODE_UNTIL_MS * timeout_us / usual_ms;
+        one->options.sites = &one->sites;
+    }
 }
 
 static void one_run_clear(struct one_run *one)
@@ -172,6 +183,7 @@ static void one_run_clear(struct one_run *one)
     sim_remarks_clear(&one->remarks);
     sim_expectations_clear(&one->expectations);
     sim_samples_clear(&one->samples);
+    free(one->sites.items);
     tail_clear(&one->tail);
     free(one->saved_path);
     diagnosis_clear(&one->diagnosis);

@@ -27,9 +27,10 @@ struct topic_list sweep_topic_list(const struct sweep_report *report)
         size_t size;
         const char *name = artifact_name(scenario->path, &size);
         /* The ending keeps it apart from a test's topic of the same name. */
-        list.items[i] = (struct topic_runs){
-            sim_phrase("%.*s.json", (int)size, name),
-            ranges_size(&scenario->seeds_run), true, scenario->ends_at_rule};
+        list.items[i] =
+            (struct topic_runs){sim_phrase("%.*s.json", (int)size, name),
+                                ranges_size(&scenario->seeds_run), true,
+                                .ends_at_rule = scenario->ends_at_rule};
     }
     return list;
 }

@@ -218,7 +218,7 @@ static void add_topics(struct sim_text *html,
     }
     sim_text_put(html, "</table>\n");
     struct sim_text pairs = {0};
-    test_add_pairs(&pairs, verdict);
+    test_add_search(&pairs, verdict);
     flush_text(html, "<p>", &pairs, "</p>\n");
 }
 

@@ -95,7 +95,7 @@ void test_print(const struct test_verdict *verdict, const char *program,
     test_print_properties(verdict, out);
     test_print_topics(verdict, out);
     fputc('\n', out);
-    test_add_pairs(&text, verdict);
+    test_add_search(&text, verdict);
     test_print_paragraph(&text, 0, out);
     test_print_line_coverage(&verdict->lines, false, out);
     struct strvec caveats = test_caveats(verdict, true);

@@ -17,6 +17,8 @@
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/scope.h"
 #include "tools/command/subcommands/test/screen.h"
+#include "tools/command/verdict/reasons.h"
+#include "tools/command/verdict/topics.h"
 #include "tools/command/verdict/verdict.h"
 
 #define INDENT 4u /* Columns before a cause's details. */
@@ -361,7 +363,13 @@ static void print_topics(const struct test_verdict *verdict, FILE *out)
 
     struct sim_text text = {0};
     strvec_enumerate(&text, &names);
-    test_print_row(&(const char *){"Passed"}, &text, out);
+    const char *label = "Passed";
+    test_print_row(&label, &text, out);
+    if (test_topic_result(verdict, test_topic_of(TOPIC_SINGLE_FAULTS)) ==
+        TEST_PASSED) {
+        test_add_single_faults(&text, verdict);
+        test_print_row(&label, &text, out);
+    }
     strvec_free(&names);
 }
 

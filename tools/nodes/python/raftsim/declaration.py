@@ -153,6 +153,7 @@ def declare(kind: Any) -> Json:  # checks the class, and returns the declaration
     return {"name": re.sub("[^A-Za-z0-9.]", "-", stem).strip("-")[:32] or "python",
             "assumes": ["ticks", "late_messages"] + ["steady_clocks"] * kind.leases
             + ["commits_on_half"] * (kind.commits_on_half is True)
+            + ["drops_requests"] * (kind.drops_requests is True)
             + ["members_at_commit"] * ("members_at_commit" in names),
             "features": ["snapshots"] * defines(kind, "snapshot")
             + [name for name in names

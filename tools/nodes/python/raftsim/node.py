@@ -72,6 +72,10 @@ class Node:
     # It still needs a majority to elect a leader, and during a change of the members.
     commits_on_half = False
 
+    # True if the Raft drops requests on purpose even in a healthy cluster, and relies on
+    # its clients to retry them.
+    drops_requests = False
+
     # True if the Raft notices a flipped bit in its files, and then ends or repairs
     # itself. 'raftsim test' then also corrupts files, in its topic "corruption".
     detects_damage = False

@@ -1,0 +1,68 @@
+A healthy cluster has to answer each request, although the client's retry would hide a lost one.
+`ignores WHEN` makes mine.py, whose leader gives no clear answer to a write while WHEN holds.
+
+  $ cp ../tests/python/*_raft.py .; sed -i 's/^    def commit_entry.*/&\n        self.n = getattr(self, "n", 0) + 1\n        if WHEN:\n            return False/' store_raft.py; mv store_raft.py store.in
+  $ ignores() { sed "s/WHEN/$1/" store.in >store_raft.py; sed "$2" ../tests/python/store.py >mine.py; rm -rf __pycache__; }
+  $ bursts() {
+  >   raftsim run test/bursts --portable --node mine.py "$@" | unwrap | squeeze |
+  >     pick -o 'with an unknown outcome|loses_no_request (met|missed|MISSED|not checked)|The (node declares|clients were|scenario.s settings)|No request was sent|AS EXPECTED|FAILED'
+  > }
+
+## A request that a healthy leader ignores is lost (all)
+
+  $ ignores False; bursts
+  loses_no_request met
+  AS EXPECTED
+  $ ignores 'self.n == 9'; bursts
+  with an unknown outcome
+  loses_no_request MISSED
+  FAILED
+  [1]
+  $ bursts --set expect.loses_no_request=false
+  AS EXPECTED
+
+## A request that is only slow is not lost (all)
+
+The clients give up each attempt long before its answer comes.
+
+  $ ignores False; bursts --set workload.timeout=2ms --set workload.stop=900ms
+  loses_no_request met
+  AS EXPECTED
+
+## It is not checked if a request may get lost, or an answer may still come (all)
+
+  $ ignores 'self.n == 9'
+  $ bursts --set 'faults=[{"at": "0s", "expire_timer": 1}, {"at": "2s", "crash": 3, "for": "10ms"}]'
+  loses_no_request not checked
+  No request was sent
+  AS EXPECTED
+  $ bursts --set network.drop=0.01%
+  loses_no_request not checked
+  The scenario's settings
+  AS EXPECTED
+  $ bursts --set duration=1500ms
+  loses_no_request not checked
+  The clients were
+  AS EXPECTED
+
+## A Raft may declare that it drops requests, but not all of them (all)
+
+  $ declares='s/^    election_timeout.*/&\n    drops_requests = True/'
+  $ ignores 'self.n == 9' "$declares"; bursts
+  loses_no_request not checked
+  The node declares
+  AS EXPECTED
+  $ raftsim run test/bursts --portable --node mine.py --json | members verdict
+  "verdict":"as_expected"
+  $ ignores 'self.n > 20' "$declares"; raftsim run test/bursts --portable --node mine.py --set expect.progress_within=1s --json | without_list | members check
+  "check":"progress.not_recovered_in_time"
+  "check":"progress.not_recovered_in_time"
+  [1]
+
+## A test has these bursts among its required runs (all)
+
+  $ ignores 'self.n == 9'
+  $ raftsim test --node mine.py --runs required --stop-after 1 --no-shrink --json r.json >out 2>&1
+  [1]
+  $ python3 -c 'import json; print(*[f["scenario"] for f in json.load(open("r.json"))["findings"] if f["check"] == "progress.request_lost"])'
+  bursts

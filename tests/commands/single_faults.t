@@ -1,0 +1,86 @@
+`raftsim test` gives each step of a few episodes each fault, and measures what it cannot see of a Raft.
+
+  $ build() { # FOLDER SCRIPT
+  >   mkdir "$1"; (cd "$1"; raftsim init >out; sed -i -e '1i#include <assert.h>' -e "$2" my_raft.c my_raft.h
+  >   cc -g -D_GNU_SOURCE -shared -fPIC -I"$(raftsim --includedir)" my_raft.c my_node.c -o my.so)
+  > }
+  $ show() { python3 -c "import json; r = json.load(open('$1')); print($2)"; }
+
+## The event "stepped" counts the steps of a node from a time on
+
+  $ scenario '"workload": {"clients": 0}, "network": {"delay": "1ms"}, "faults": [
+  >   {"when": {"stepped": 2, "number": 3, "since": "500ms"}, "pause": "it", "for": "1ms"}, {"at": "0s", "expire_timer": 1}]' >s.json
+  $ raftsim run s.json --trace - | pick '^\[ *0\.[56][0-9]*\] +(2 +<-|.*pause)' | head -n 4 | squeeze | cut -d : -f 1
+  [ 0.506931] 2 <- 1 append_request
+  [ 0.556931] 2 <- 1 append_request
+  [ 0.606931] 2 <- 1 append_request
+  [ 0.606931] -- pause
+
+## A rule with "since" strikes one message, of all that its links carry from then on
+
+  $ scenario '"workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": 1}],
+  >   "network": {"delay": "1ms", "messages": [{"to": 1, "number": 3, "since": "500ms", "lost": true}]}' >s.json
+  $ raftsim run s.json --trace - | pick '^\[ *0\.5[0-9]*\] +(1 +<-|.*lost)' | squeeze | cut -d : -f 1
+  [ 0.507931] 1 <- 2 append_response
+  [ 0.507931] 1 <- 3 append_response
+  [ 0.556931] -- 2 -> 1 append_response lost
+  [ 0.557931] 1 <- 3 append_response
+
+## A pass says how many single faults it has tried, also from shards (all)
+
+  $ build ok ''; tried() { unwrap | pick -o '(All|[0-9]+ of the) [0-9,]+ single faults of [0-9]+ episodes|PASSED'; }
+  $ raftsim test --node ok/my.so --runs required | tried
+  3 of the 796 single faults of 6 episodes
+  PASSED
+  $ raftsim test --node ok/my.so --runs 6000 2>/dev/null | tried
+  All 796 single faults of 6 episodes
+  PASSED
+  $ for i in 1 2; do raftsim test --node ok/my.so --runs 400 --shard $i/2 --json $i.json >out 2>&1; done
+  $ raftsim test --node ok/my.so --runs 400 --json whole.json >out 2>&1; raftsim merge 1.json 2.json --json merged.json | tried
+  99 of the 796 single faults of 6 episodes
+  PASSED
+  $ cmp whole.json merged.json
+
+## A defect that needs one fault at one step is found, and its failure is an ordinary scenario (all)
+
+This Raft fails if one of four voters campaigns while it has an uncommitted entry with a value that only the episodes write.
+
+  $ fails='s/^    raft->role = CANDIDATE;/&\n    const struct raft_entry *newest = \&raft->log[raft->last_index];\
+  >   assert(raft->config.n_servers != 4 || raft->last_index == raft->commit_index || !memmem(newest->command, newest->size, "some length", 11));/'
+  $ check() { raftsim test --runs 800 --stop-after 1 --no-shrink --json r.json --node "$@" 2>&1 | unwrap | pick -o 'Faults: While|PASSED|FAILED' | sort -u; }
+  $ build ok ''; build old "$fails"; check old/my.so
+  FAILED
+  Faults: While
+  [3]
+  $ raftsim shrink raftsim-failures/single-faults-*.json --node old/my.so --runs 200 -o small.json >out 2>&1; raftsim run small.json --node old/my.so --json | without_list | members kind
+  "kind":"killed by SIGABRT"
+  [3]
+
+A commit that changes the timing does not make it new.
+
+  $ build same "$fails; s|rand() %|rand() / 7 %|"
+  $ check same/my.so --against old/my.so; check same/my.so --against ok/my.so
+  PASSED
+  FAILED
+  Faults: While
+  [3]
+
+## Figure 8 gets a backlog that is larger than the Raft's batch (all)
+
+  $ any_term='s/if (raft->log\[index\].term == raft->term) {/if (1) {/'
+  $ for size in 256 1000; do
+  >   build $size "$any_term; s/MAX_ENTRIES 64/MAX_ENTRIES $size/"
+  >   raftsim test --node $size/my.so --runs 1000 --stop-after 1 --no-shrink --json r.json >out 2>&1
+  >   show r.json "r['verdict'], r['findings'][0]['check'], r['findings'][0]['scenario']"
+  > done
+  failed leader_completeness.new_leader_lacks_entry attacks/figure-8-in-batches
+  failed leader_completeness.new_leader_lacks_entry attacks/figure-8-in-batches
+
+## The seeds of slow links go through the range of delays
+
+  $ for seed in 1 2 3 4 5; do raftsim run test/slow-links --seed $seed | pick -o 'delay up to [0-9.]+ ms'; done
+  delay up to 75 ms
+  delay up to 37.5 ms
+  delay up to 112.5 ms
+  delay up to 18.75 ms
+  delay up to 93.75 ms
