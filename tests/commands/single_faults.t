@@ -56,6 +56,11 @@ This Raft fails if one of four voters campaigns while it has an uncommitted entr
   "kind":"killed by SIGABRT"
   [3]
 
+All seeds of its scenario give the same run, so they are no evidence of a fix.
+
+  $ python3 -c "import json, sys; print('rate' in json.load(open(sys.argv[1])))" raftsim-failures/single-faults-*.json
+  False
+
 A commit that changes the timing does not make it new.
 
   $ build same "$fails; s|rand() %|rand() / 7 %|"

@@ -227,10 +227,12 @@ static void measure_rate(struct test *test, const struct finding *finding,
     artifact_clear(artifact);
 }
 
-/* Returns whether a replay could compare other seeds with this failure. */
+/* Returns whether a replay could compare other seeds with this failure. Those
+ * of a single fault all give the same run. */
 static bool can_have_rate(const struct finding *finding)
 {
     return finding->example.run.saved_path != NULL && !finding->is_allowed &&
+           test_topics[finding->example.topic].kind != TOPIC_SINGLE_FAULTS &&
            !failure_is_hung_program(&finding->id) &&
            !failure_is_slow_run(&finding->id) &&
            finding->id.type != FAILURE_NOT_REPEATABLE;
