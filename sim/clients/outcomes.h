@@ -14,6 +14,7 @@ struct sim_attempt {
     uint64_t tag;
     uint32_t node; /* The one that was asked. */
     bool is_read;
+    bool is_command; /* It is for the log, as a read can be too. */
     uint64_t sent_us;
     uint64_t unknown_us; /* When it got SIM_ANSWER_UNKNOWN, or SIM_NEVER. */
 };

@@ -75,7 +75,7 @@ static bool is_lost(const struct sim_losses *losses,
         attempt->sent_us >= losses->outcomes.succeeded_us) {
         return false;
     }
-    if (!attempt->is_read) {
+    if (attempt->is_command) {
         return attempt->node == cluster->leader;
     }
     struct sim_set members =

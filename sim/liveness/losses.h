@@ -6,9 +6,9 @@
  * Raft that is only slow passes. It counts only if one leader has led a whole
  * cluster without a fault, from well before the request until the end.
  *
- * A node that does not lead may ignore a write, or fail it in a way that cannot
- * be told from an unknown outcome. A read has no outcome, so one that fails at
- * once counts as refused. */
+ * A node that does not lead may ignore a command, or fail it in a way that
+ * cannot be told from an unknown outcome. A read has no outcome, so one that
+ * fails at once counts as refused. */
 #ifndef SIM_LOSSES_H
 #define SIM_LOSSES_H
 

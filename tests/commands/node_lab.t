@@ -541,3 +541,10 @@ If that field is not found, the leftovers are not taken for entries.
   > statement = json.load(sys.stdin)["diagnosis"]["statement"]
   > print(statement["function"], statement["decision"]["function"])'
   Raft.Extend Raft.follow
+
+## A follower whose Start is preempted has not lost the request (all)
+
+The kit cannot pass on a refusal that comes after the step. In some of these seeds, that strikes a read, which goes through the log.
+
+  $ built; raftsim sweep test/bursts --seeds 1..6 --portable --node './lab rpc plain' 2>&1 | pick -o '^(PASSED|FAILED)'
+  PASSED
