@@ -5,6 +5,9 @@
 #include "sim/check/settings.h"
 #include "sim/check/settings_internal.h"
 
+/* No Raft draws its election timeout from so wide a range. */
+#define FAR_TIMEOUTS 10u
+
 uint64_t settings__longest_timeout_us(const struct sim_settings *settings,
                                       const struct settings_node *node)
 {
@@ -15,11 +18,14 @@ uint64_t settings__longest_timeout_us(const struct sim_settings *settings,
 
 /* A candidate with threads shows the earliest of all its timers. While it saves
  * its vote, that may be one of minutes, such as for its next snapshot. So a
- * timer is not its election timeout if an earlier one replaces it. */
+ * timer that is so far away is not its election timeout if an earlier one
+ * replaces it. */
 static void take_timer_of_candidate(struct settings_node *node,
                                     uint64_t deadline_us)
 {
-    if (deadline_us >= node->pending_deadline_us) {
+    bool is_far = node->pending_timeout_us >
+                  FAR_TIMEOUTS * node->options->election_timeout_max_us;
+    if (!is_far || deadline_us >= node->pending_deadline_us) {
         node->own_timeout_us =
             sim_max(node->own_timeout_us, node->pending_timeout_us);
     }
