@@ -28,7 +28,8 @@
 
 bool baseline_predates(const struct baseline *baseline, const char *scenario)
 {
-    return !baseline->updates && baseline->n_entries > 0 &&
+    return !baseline->updates &&
+           (baseline->n_entries > 0 || baseline->broken_rules.count > 0) &&
            baseline->scenarios.count > 0 &&
            !strvec_has(&baseline->scenarios, scenario);
 }

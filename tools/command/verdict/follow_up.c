@@ -6,6 +6,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
+#include "tools/command/causes/baseline.h"
 #include "tools/command/cli/scratch.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/failure/failure.h"
@@ -341,7 +342,12 @@ static bool attack_with_backlogs(struct test *test,
 {
     const struct test_attack *attack = test_attack_in_batches();
     const struct test_entry entry = entry_of(attack);
-    if (!test_attack_is_for(attack, series->rule) ||
+    const struct baseline *baseline = test->plan.target.baseline;
+    /* These runs are as new as the single faults. */
+    bool is_too_new = baseline != NULL &&
+                      baseline_predates(baseline, "test/single-faults") &&
+                      strvec_has(&baseline->broken_rules, series->rule);
+    if (!test_attack_is_for(attack, series->rule) || is_too_new ||
         test->plan.target.limits_commands ||
         test_plan_check(&test->plan, &entry) != TEST_NOT_OMITTED) {
         return true;
