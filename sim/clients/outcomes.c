@@ -29,11 +29,11 @@ void sim_outcomes_add_reply(struct sim_outcomes *outcomes,
         return;
     }
     struct sim_attempt *attempt = &outcomes->open[end - 1];
-    outcomes->active_us = now_us;
     if (reply->answer == SIM_ANSWER_UNKNOWN) {
         attempt->unknown_us = sim_min(attempt->unknown_us, now_us);
         return;
     }
+    outcomes->active_us = now_us;
     if (reply->answer == SIM_ANSWER_DONE) {
         outcomes->succeeded_us =
             sim_max(outcomes->succeeded_us, attempt->sent_us);

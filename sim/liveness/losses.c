@@ -101,13 +101,14 @@ static void report(const struct sim_losses *losses,
         sim_text_add(&text, "ended with an unknown outcome at %s",
                      sim_seconds(attempt->unknown_us).text);
     }
-    sim_text_add(&text,
-                 ", although node %u has led without any fault since %s, and "
-                 "later requests have succeeded. The cluster lost %" PRIu64
-                 " of %s. A Raft that drops requests on purpose can declare "
-                 "drops_requests.",
-                 cluster->leader, sim_seconds(losses->since_us).text, n_lost,
-                 sim_count(losses->n_checked, "request").text);
+    sim_text_add(
+        &text,
+        ", although node %u has led without any fault since %s, and "
+        "later requests have succeeded. The cluster lost %" PRIu64
+        " of %s. If that was a refusal, the node has to report it as one. A "
+        "Raft that drops requests on purpose can declare drops_requests.",
+        cluster->leader, sim_seconds(losses->since_us).text, n_lost,
+        sim_count(losses->n_checked, "request").text);
     struct sim_evidence *evidence = sim_checker_new_evidence(cluster->checker);
     sim_show_text(evidence, "lost a", request);
     sim_show_node(evidence, "at", attempt->node);

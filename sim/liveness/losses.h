@@ -8,7 +8,7 @@
  *
  * A node that does not lead may ignore a command, or fail it in a way that
  * cannot be told from an unknown outcome. A read has no outcome, so one that
- * fails at once counts as refused. */
+ * fails within an election timeout counts as refused. */
 #ifndef SIM_LOSSES_H
 #define SIM_LOSSES_H
 

@@ -1,7 +1,8 @@
 A healthy cluster has to answer each request, although the client's retry would hide a lost one.
-`ignores WHEN` makes mine.py, whose leader gives no clear answer to a write while WHEN holds.
+`ignores WHEN` makes mine.py, whose leader reports a committed write as failed while WHEN holds.
 
-  $ cp ../tests/python/*_raft.py .; sed -i 's/^    def commit_entry.*/&\n        self.n = getattr(self, "n", 0) + 1\n        if WHEN:\n            return False/' store_raft.py; mv store_raft.py store.in
+  $ cp ../tests/python/*_raft.py .; mv store_raft.py store.in
+  $ sed -i 's/^        return not waits or/        self.n = getattr(self, "n", 0) + 1\n        if WHEN:\n            return False\n&/' store.in
   $ ignores() { sed "s/WHEN/$1/" store.in >store_raft.py; sed "$2" ../tests/python/store.py >mine.py; rm -rf __pycache__; }
   $ bursts() {
   >   raftsim run test/bursts --portable --node mine.py "$@" | unwrap | squeeze |
@@ -19,6 +20,25 @@ A healthy cluster has to answer each request, although the client's retry would 
   FAILED
   [1]
   $ bursts --set expect.loses_no_request=false
+  AS EXPECTED
+
+## A late failure does not count as a busy client (all)
+
+  $ sed -i 's/^        if WHEN:/&\n            self.lock.wait_for(lambda: False, 20)/' store.in; ignores 'self.n == 9'; bursts
+  with an unknown outcome
+  loses_no_request MISSED
+  FAILED
+  [1]
+
+## A busy leader may turn a write away, but has to call that a refusal (all)
+
+  $ sed -i 's/^            if value is not None:/&\n                if len(self.log) - self.commit > 2:\n                    return {"error": "busy"}/' store.in
+  $ ignores False; bursts | pick FAILED
+  FAILED
+  [1]
+  $ refuses='s/return \(Client.*value\])\) == /reply = \1\n        if reply == {"error": "busy"}:\n            raise raftsim.Refused()\n        return reply == /'
+  $ ignores False "$refuses"; bursts
+  loses_no_request met
   AS EXPECTED
 
 ## A request that is only slow is not lost (all)
@@ -66,3 +86,10 @@ The clients give up each attempt long before its answer comes.
   [1]
   $ python3 -c 'import json; print(*[f["scenario"] for f in json.load(open("r.json"))["findings"] if f["check"] == "progress.request_lost"])'
   bursts
+
+## A test says if it could not check for lost requests
+
+  $ healthy() { raftsim test -v --runs required "$@" 2>&1 | unwrap | squeeze | pick -o 'healthy (passed|not tested)'; }
+  $ healthy; healthy --set network.drop=0.01%
+  healthy passed
+  healthy not tested

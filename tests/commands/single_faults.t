@@ -41,6 +41,20 @@
   PASSED
   $ cmp whole.json merged.json
 
+## The steps are those of the runs with a fault
+
+No node has 128 steps in an episode, so the fault of the second run never strikes.
+
+  $ sites() { raftsim run test/single-faults --portable --seed $1 --json --episode-sites 150ms | grep -o '"sites":[^]]*'; }
+  $ for episode in $(seq 16); do diff <(sites $((160 + episode))) <(sites $((127 * 5 * 176 + episode))); done
+
+## An episode that has not taken place is not counted
+
+  $ episodes() { raftsim test --runs required "$@" 2>&1 | unwrap | pick -o 'faults of [0-9]+ episodes'; }
+  $ episodes; episodes --set raft.election_timeout=1s..2s
+  faults of 16 episodes
+  faults of 13 episodes
+
 ## A defect that needs one fault at one step is found, and its failure is an ordinary scenario (all)
 
 This Raft fails if one of four voters campaigns while it has an uncommitted entry with a value that only the episodes write.
@@ -80,6 +94,14 @@ A commit that changes the timing does not make it new.
   > done
   failed leader_completeness.new_leader_lacks_entry attacks/figure-8-in-batches
   failed leader_completeness.new_leader_lacks_entry attacks/figure-8-in-batches
+
+A baseline from before these runs keeps them out, and so stays green.
+
+  $ known() { raftsim test --node 256/my.so --runs 300 --no-shrink --baseline known.json "$@" 2>&1 | pick -o '^(PASSED|FAILED)'; }
+  $ build 64 "$any_term"; raftsim test --node 64/my.so --runs required --baseline known.json --update-baseline >out 2>&1
+  $ python3 -c "import json; b = json.load(open('known.json')); b['causes'] = []; b['scenarios'].remove('test/single-faults'); json.dump(b, open('known.json', 'w'))"
+  $ known
+  PASSED
 
 ## The seeds of slow links go through the range of delays
 

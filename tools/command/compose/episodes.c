@@ -39,6 +39,7 @@ struct episode {
     const struct datum *steps;
     uint32_t first_learner; /* Nodes from here on are learners; 0 if none. */
     bool removes_node_1;
+    enum episode_goal goal;
 };
 
 #define MEMBERS (SIM_FEATURE_MEMBERS | COMPOSE_FIVE_NODES | COMPOSE_STATE)
@@ -68,41 +69,49 @@ struct episode {
 /* A seed names a row by its position, so the rows stay as they are. */
 static const struct episode episodes[EPISODES] = {
     {"the leader commits a write", .steps = DATA(NOW(WRITE(1, "a")))},
-    {"the cluster elects a leader", .steps = DATA(LEADER_RESTARTS)},
+    {"the cluster elects a leader", .steps = DATA(LEADER_RESTARTS),
+     .goal = EPISODE_NEW_LEADER},
     {"the leader and a follower serve a read", COMPOSE_READS,
      .steps = DATA(NOW(READ(1)), NOW(READ(2)))},
     {"node 3 catches up by entries", .steps = DATA(NODE_3_IS_BEHIND)},
     {"node 3 catches up by a snapshot", SIM_FEATURE_SNAPSHOTS,
      .steps = DATA(NODE_3_IS_BEHIND,
-                   AT(450, LIST("compact", NUMBER(NULL, 1), NUMBER(NULL, 2))))},
+                   AT(450, LIST("compact", NUMBER(NULL, 1), NUMBER(NULL, 2)))),
+     .goal = EPISODE_INSTALL},
     {"the diverged log of node 1 is repaired", COMPOSE_STATE,
      .steps = DATA(UNTIL_NOW(220, NUMBER("isolate", 1)),
                    AT(221, LOST_WRITE("a")), AT(222, LOST_WRITE("b")),
                    AT(223, LOST_WRITE("c")), AT(224, LOST_WRITE("d")),
                    AT(220 + CAMPAIGN_MS, NUMBER("expire_timer", 2)),
-                   AT(480, WRITE(2, "e")))},
+                   AT(480, WRITE(2, "e"))),
+     .goal = EPISODE_TRUNCATION},
     {"the leadership is transferred", SIM_FEATURE_TRANSFER,
-     .steps = DATA(NOW(WRITE(1, "a")), NOW(NUMBER("transfer", 2)))},
+     .steps = DATA(NOW(WRITE(1, "a")), NOW(NUMBER("transfer", 2))),
+     .goal = EPISODE_NEW_LEADER},
     {"four voters commit a write", COMPOSE_FIVE_NODES, 4,
      .steps = DATA(NOW(WRITE(1, "a")))},
     {"four voters elect a leader", COMPOSE_FIVE_NODES, 4,
-     .steps = DATA(LEADER_RESTARTS)},
+     .steps = DATA(LEADER_RESTARTS), .goal = EPISODE_NEW_LEADER},
     {"three voters and two learners commit a write", MEMBERS, 5,
      DATA(LIST("members", VOTERS, LEARNER(4), LEARNER(5))),
      DATA(NOW(WRITE(1, "a"))), .first_learner = 4},
     {"node 4 is added", MEMBERS, 4, DATA(LIST("members", VOTERS)),
-     .steps = DATA(NOW(CHANGE("add", 4)))},
+     .steps = DATA(NOW(CHANGE("add", 4))), .goal = EPISODE_CHANGE},
     {"node 4 is promoted", MEMBERS, 4,
      DATA(LIST("members", VOTERS, LEARNER(4))),
-     .steps = DATA(NOW(CHANGE("add", 4)))},
-    {"node 4 is demoted", MEMBERS, 4, .steps = DATA(NOW(CHANGE("demote", 4)))},
-    {"node 4 is removed", MEMBERS, 4, .steps = DATA(NOW(CHANGE("remove", 4)))},
+     .steps = DATA(NOW(CHANGE("add", 4))), .goal = EPISODE_CHANGE},
+    {"node 4 is demoted", MEMBERS, 4, .steps = DATA(NOW(CHANGE("demote", 4))),
+     .goal = EPISODE_CHANGE},
+    {"node 4 is removed", MEMBERS, 4, .steps = DATA(NOW(CHANGE("remove", 4))),
+     .goal = EPISODE_CHANGE},
     {"the leader is removed", MEMBERS, 4,
-     .steps = DATA(NOW(CHANGE("remove", 1))), .removes_node_1 = true},
+     .steps = DATA(NOW(CHANGE("remove", 1))), .removes_node_1 = true,
+     .goal = EPISODE_CHANGE},
     {"node 4 replaces node 3 by joint consensus", MEMBERS | SIM_FEATURE_JOINT,
      4, DATA(LIST("members", VOTERS)),
      .steps = DATA(NOW(OBJECT("replace", NUMBER("node", 3), NUMBER("by", 4)),
-                       FLAG("joint", true)))},
+                       FLAG("joint", true))),
+     .goal = EPISODE_CHANGE},
 };
 
 /* --- seeds ---------------------------------------------------------------- */
@@ -110,6 +119,11 @@ static const struct episode episodes[EPISODES] = {
 bool episodes_supports(uint64_t support, uint32_t episode)
 {
     return (episodes[episode].needs & ~support) == 0;
+}
+
+enum episode_goal episodes_goal(uint32_t episode)
+{
+    return episodes[episode].goal;
 }
 
 uint32_t episodes_lap(uint64_t support)
@@ -195,16 +209,9 @@ static const struct datum *const settings =
          OBJECT("workload", NUMBER("clients", 0), FLAG("sessions", false),
                 TEXT("once", "100%")));
 
-static const struct datum *const ending =
-    DATA(MS("duration", DURATION_MS),
-         OBJECT("expect", FLAG("despite_faults", true),
-                TEXT("progress_within", "60s"), FLAG("keeps_promises", true),
-                FLAG("settles", true)));
-
-/* The run without a fault is only for its steps, so it ends with them. */
-static const struct datum *const early_ending =
-    DATA(MS("duration", EPISODE_UNTIL_MS),
-         OBJECT("expect", TEXT("progress_within", "never")));
+static const struct datum *const ending = DATA(OBJECT(
+    "expect", FLAG("despite_faults", true), TEXT("progress_within", "60s"),
+    FLAG("keeps_promises", true), FLAG("settles", true)));
 
 /* While a disk's speed is set by a fault, raftsim proposes no command of its
  * own, which could repair the damage. */
@@ -288,8 +295,11 @@ void episodes_add_scenario(cJSON *scenario, uint64_t support, uint64_t seed)
     data_add(scenario, DATA(NUMBER("nodes", nodes_of(episode))));
     data_add(scenario, episode->members);
     data_add(scenario, settings);
-    data_add(scenario,
-             single.fault == EPISODE_NO_FAULT ? early_ending : ending);
+    /* The run without a fault is only for its steps, so it ends with them. */
+    data_add(scenario, DATA(MS("duration", single.fault == EPISODE_NO_FAULT
+                                               ? EPISODE_UNTIL_MS
+                                               : DURATION_MS)));
+    data_add(scenario, ending);
 
     /* The fault comes first, because a step that waits for an event also waits
      * for all steps above it. */

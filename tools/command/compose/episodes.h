@@ -1,8 +1,8 @@
 /* Single faults. An episode is one thing that Raft does, such as an election or
  * a transfer. A run has one episode and one fault, which strikes after one step
  * of one node, or at one message to that node. Nothing else goes wrong, and no
- * command or snapshot repairs the damage. When the cluster has recovered, a
- * node that was not struck goes down for good, so that the struck one is
+ * command or snapshot repairs the damage. When the cluster has recovered from
+ * a fault that ends, a node goes down for good, so that the harmed one is
  * needed.
  *
  * A seed stands for one `struct single_fault`. It counts steps, and does not
@@ -44,6 +44,15 @@ enum episode_fault {
     EPISODE_FAULTS
 };
 
+/* What shows that an episode has taken place. */
+enum episode_goal {
+    EPISODE_ANSWER,
+    EPISODE_NEW_LEADER,
+    EPISODE_INSTALL,
+    EPISODE_TRUNCATION,
+    EPISODE_CHANGE
+};
+
 struct single_fault {
     uint32_t episode; /* Below EPISODES. */
     enum episode_fault fault;
@@ -57,6 +66,8 @@ struct single_fault episodes_fault_of(uint64_t seed);
 /* Returns whether a node with this `support` (compose.h) can have the episode.
  * A seed with any other gets the first one. */
 bool episodes_supports(uint64_t support, uint32_t episode);
+
+enum episode_goal episodes_goal(uint32_t episode);
 
 static inline bool episodes_strikes_message(enum episode_fault fault)
 {

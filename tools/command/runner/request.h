@@ -166,6 +166,7 @@ static const struct option_row run_request_rows[] = {
              "in order for a node that assumes so, and links are not narrow "
              "for one without back pressure. Keys of --set keep their values."},
     {.name = "election-timeout",
+     .abbreviations = {"e"},
      .value = "TIME",
      .type = &request_election_timeout,
      .offset = offsetof(struct run_request, election_timeout_us),

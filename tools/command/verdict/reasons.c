@@ -42,8 +42,9 @@ void test_add_why_untested(struct sim_text *text,
         if (skipped == OMITTED_FOR_FEATURE) {
             features_add(text, test_topics[topic].needs & verdict->lacks);
         }
-    } else if (verdict->runs[topic] > 0 && test_topics[topic].needs_point) {
-        sim_text_add(text, "no such call failed in its %s",
+    } else if (verdict->runs[topic] > 0 &&
+               test_topics[topic].without_point != NULL) {
+        sim_text_add(text, "%s in its %s", test_topics[topic].without_point,
                      sim_count(verdict->runs[topic], "run").text);
     } else if (verdict->runs[topic] > 0) {
         sim_text_put(text, !scope_tests_state(&verdict->scope)

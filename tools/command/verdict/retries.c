@@ -216,8 +216,8 @@ void test_retry_points(struct test *test)
 
     for (size_t i = 0; i < test->plan.count; i++) {
         const struct test_entry *entry = &test->plan.entries[i];
-        if (has_failed &&
-            (entry->has_failed || !test_topics[entry->topic].needs_point)) {
+        if (has_failed && (entry->has_failed ||
+                           test_topics[entry->topic].without_point == NULL)) {
             continue;
         }
         record_missed_seeds(verdict, entry);

@@ -16,8 +16,10 @@
 #include "sim/base/memory.h"
 #include "sim/node.h"
 #include "sim/world/sites.h"
+#include "tools/command/compose/compose.h"
 #include "tools/command/compose/episodes.h"
 #include "tools/command/jobs/outcome.h"
+#include "tools/command/report/points.h"
 #include "tools/command/runner/adapt.h"
 #include "tools/command/verdict/stage.h"
 
@@ -34,7 +36,7 @@ struct finder {
     struct test_stage stage;
     struct candidate *items;
     size_t count, capacity;
-    uint64_t n_episodes; /* Those whose run without a fault has passed. */
+    uint64_t n_episodes; /* Those that have taken place without a fault. */
 };
 
 static void add_candidate(struct finder *finder, struct single_fault single,
@@ -59,6 +61,20 @@ static bool can_strike(const struct test *test, enum episode_fault fault,
             (test->plan.target.features & SIM_FEATURE_SNAPSHOTS) != 0);
 }
 
+/* A Raft can be too slow for an episode. Its steps still get their faults, but
+ * a pass must not count it. Nothing shows what a black box has done. */
+static bool has_taken_place(const struct test *test, uint32_t episode,
+                            const struct outcome *outcome)
+{
+    static const enum point points[] = {[EPISODE_ANSWER] = POINT_ANSWER,
+                                        [EPISODE_NEW_LEADER] = POINT_NEW_LEADER,
+                                        [EPISODE_INSTALL] = POINT_INSTALL,
+                                        [EPISODE_TRUNCATION] = POINT_TRUNCATION,
+                                        [EPISODE_CHANGE] = POINT_CHANGE};
+    return (test->plan.target.compose_support & COMPOSE_STATE) == 0 ||
+           (outcome->points & POINT_BIT(points[episodes_goal(episode)])) != 0;
+}
+
 /* An episode that fails without a fault has only that run, which the test then
  * reports like any other. */
 static bool take_episode(struct test_stage *self,
@@ -73,7 +89,7 @@ static bool take_episode(struct test_stage *self,
         return true;
     }
 
-    finder->n_episodes++;
+    finder->n_episodes += has_taken_place(self->test, single.episode, outcome);
     uint32_t counts[2][EPISODE_MAX_NODES + 1] = {{0}};
     for (size_t i = 0; i < outcome->n_sites; i++) {
         const struct sim_site *site = &outcome->sites[i];

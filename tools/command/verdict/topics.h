@@ -81,8 +81,9 @@ struct test_topic {
     bool runs_twice; /* Whether each run is repeated and compared. */
     /* Whether it tests that the cluster works with a minority of nodes down. */
     bool proves_tolerance;
-    /* Whether it tests nothing unless its one scenario reaches its point. */
-    bool needs_point;
+    /* If it is set, the topic is tested only if its first scenario reaches its
+     * point, and this clause says what is missing otherwise. */
+    const char *without_point;
     const char *note; /* Text that is added to its failures, or NULL. */
     /* A further sentence for each kind of node, on what its author can do about
      * such a failure, or NULL. */

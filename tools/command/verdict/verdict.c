@@ -131,7 +131,7 @@ enum test_result test_topic_result(const struct test_verdict *verdict,
 {
     bool is_empty = verdict->runs[topic] <=
                         verdict->counts[RUN_COUNT_NO_LASTING_FAULT][topic] ||
-                    (test_topics[topic].needs_point &&
+                    (test_topics[topic].without_point != NULL &&
                      strvec_has(&verdict->missed_points,
                                 test_topics[topic].scenarios[0].name));
     enum test_result worst = is_empty ? TEST_NOT_TESTED : TEST_PASSED;
