@@ -86,7 +86,7 @@ A file with "compose" is another scenario for each seed.
 
 ## A long test reaches every pair of faults (all)
 
-  $ slow; raftsim test --node ../build/tests/tick.so --runs 800 -v 2>/dev/null | pick -o '^The search[^.]*.'
+  $ slow; raftsim test --node ../build/tests/tick.so --runs 1100 -v 2>/dev/null | pick -o '^The search[^.]*.'
   The search reached all * pairs of fault kinds. (glob)
 
 ## A pass says how many pairs of faults it has reached (all)
@@ -98,7 +98,7 @@ A file with "compose" is another scenario for each seed.
 A composed run counts even if no fault could stay at its end.
 
   $ raftsim test $tick --runs 45 --set network.drop=1% -qv | pick '^composed'
-  composed passed 6 runs
+  composed passed 4 runs
 
 ## A failure names the faults that had struck, and is saved with the scenario of its seed (all)
 

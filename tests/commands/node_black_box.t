@@ -135,6 +135,7 @@ A black box shows nothing but the results of its service. complete.py is one wit
 
   $ raftsim test --runs 75 -qv --node "$box forwards hints" >out; pick 'not tested|^PASSED' <out | cut -d'(' -f1 | squeeze
   figure-8 not tested it needs state that a black box hides
+  healthy not tested it needs state that a black box hides
   swarms not tested no budget was left for them
   Large values were not tested, because the node states a lower limit.
   PASSED: 75 runs

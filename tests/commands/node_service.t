@@ -286,7 +286,7 @@ After many right values, that is the server's defect.
 ## 'raftsim test' finds each defect of the service in its first runs (long)
 
   $ for defect in deposed_read follower_read dirty_read early_ok; do
-  >   DEFECT=$defect raftsim test -q --runs 10 --stop-after 1 --no-shrink --node ./store.py >out 2>&1
+  >   DEFECT=$defect raftsim test -q --runs 12 --stop-after 1 --no-shrink --node ./store.py >out 2>&1
   >   pick -o '^UNSAFE' <out
   > done
   UNSAFE

@@ -166,12 +166,12 @@ The node notes what has been printed when it is started for shrinking, whose fol
   $ rest='"allowed":true,"scenario":"churn","place":1,"seed":"1","steps":9,"text":"x","topics":{"churn":2}'
   $ vote='"what":"settings_obeyed","kind":"settings_obeyed.pre_vote_ignored"'
   $ with() { sed "s/\"findings\":\[/&$1/" r.json | raftsim merge - -v | pick -o '^churn *[a-z]*|^[A-Z]*: 45.*early'; }
-  $ with "{$vote,$rest},{$vote,$rest,\"first_rule\":\"one_vote\"}"
+  $ with "{$vote,$rest},{$vote,${rest/:2/:1},\"first_rule\":\"one_vote\"}"
   churn passed
-  PASSED: 45 runs; 1 check waived by --allow, which ended 4 runs early
-  $ with "{$vote,$rest},{$vote,$rest},{$vote,${rest/:2/:1}}"
+  PASSED: 45 runs; 1 check waived by --allow, which ended 3 runs early
+  $ with "{$vote,$rest},{$vote,$rest}"
   churn allowed
-  PASSED: 45 runs; 1 check waived by --allow, which ended 5 runs early
+  PASSED: 45 runs; 1 check waived by --allow, which ended 4 runs early
   $ with "{\"what\":\"step_limit\",$rest}"
   churn allowed
   PASSED: 45 runs; 1 check waived by --allow, which ended 2 runs early

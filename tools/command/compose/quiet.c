@@ -48,7 +48,7 @@ struct writer {
 
 static const struct writer shapes = {SHAPES_REQUIRED, shapes_count,
                                      shapes_describe, shapes_add_scenario};
-static const struct writer episodes = {3, episodes_lap, episodes_describe,
+static const struct writer episodes = {1, episodes_lap, episodes_describe,
                                        episodes_add_scenario};
 static const struct writer delays = {1, delays_lap, delays_describe,
                                      delays_add_scenario};

@@ -183,7 +183,9 @@ static bool check_settings(const struct test *test)
     size_t n_fit = 0;
     for (size_t i = 0; i < test->plan.count; i++) {
         const struct test_entry *entry = &test->plan.entries[i];
-        if (test_topics[entry->topic].kind != TOPIC_SCRIPTED) {
+        /* A --set that an earlier release took has to stay good. */
+        if (test_topics[entry->topic].kind != TOPIC_SCRIPTED ||
+            entry->scenario.is_addition) {
             continue;
         }
         if (entry->omission == OMITTED_FOR_SET && n_unfit++ == 0) {

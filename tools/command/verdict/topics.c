@@ -41,7 +41,7 @@ const struct test_topic test_topics[] = {
      .about = "A minority crashes and stays down.",
      .proves_tolerance = true,
      SCENARIOS({"followers-down", 14, FOR(COMMIT), REPLACED},
-               {"leader-down", 6, FOR(NEW_LEADER), EPISODE(2)},
+               {"leader-down", 6, FOR(NEW_LEADER)},
                {"followers-down-long", 17, FOR(COMMIT), ON(3)})},
     {.name = "minority-cut-off",
      .about = "A minority is cut off and stays so.",
