@@ -151,7 +151,7 @@ A test's update keeps the sweep's rates.
 
   $ toy "$(abort_in 3)"; check --update-baseline >out; edit b.json "print(b['runs']['churn.json'], b['runs']['churn'])"
   Wrote b.json with 1 cause, 0 of them new.
-  100 5
+  100 4
 
 ## Without debug information, a cause is ambiguous (all)
 

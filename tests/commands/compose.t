@@ -86,7 +86,7 @@ A file with "compose" is another scenario for each seed.
 
 ## A long test reaches every pair of faults (all)
 
-  $ slow; raftsim test --node ../build/tests/tick.so --runs 1100 -v 2>/dev/null | pick -o '^The search[^.]*.'
+  $ slow; raftsim test --node ../build/tests/tick.so --runs 1500 -v 2>/dev/null | pick -o '^The search[^.]*.'
   The search reached all * pairs of fault kinds. (glob)
 
 ## A pass says how many pairs of faults it has reached (all)

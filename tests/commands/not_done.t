@@ -73,7 +73,8 @@ If raftsim is the storage, the checksums are its own.
   single-node not tested --set does not fit its scenarios
   witnesses not tested --set does not fit its scenarios
   priorities not tested --set does not fit its scenarios
-  All scenarios were changed by --set nodes=3, except those that it does not fit, which were left out: churn-members, second-vote, leads-again, figure-8-on-five, single-node, snapshot-over-conflict, learner-returns, refused-requests, joint-minority, witnesses, priorities, quiet, quiet-logs, quiet-partitions, quiet-roles, quiet-requests, swarm, swarm-hosts, swarm-leases, swarm-long PASSED: 100 runs; 20 scenarios left out by --set (raftsim's built-in Raft)
+  single-faults not tested --set does not fit its scenarios
+  All scenarios were changed by --set nodes=3, except those that it does not fit, which were left out: churn-members, second-vote, leads-again, figure-8-on-five, single-node, snapshot-over-conflict, learner-returns, refused-requests, joint-minority, witnesses, priorities, quiet, quiet-logs, quiet-partitions, quiet-roles, quiet-requests, single-faults, swarm, swarm-hosts, swarm-leases, swarm-long PASSED: 100 runs; 21 scenarios left out by --set (raftsim's built-in Raft)
   $ raftsim merge -v r.json | cmp - out
   $ raftsim test -qv --runs 1 --set raft.pre_vote=false | pick '^pre-vote'
   pre-vote not tested --set does not fit its scenarios
@@ -90,10 +91,10 @@ If raftsim is the storage, the checksums are its own.
   $ slow; for setting in nodes=1 nodes=2 nodes=5 nodes=7 duration=200ms duration=5s raft.check_quorum=false; do
   >   echo $setting: $(raftsim test -qv --runs 140 --set $setting | tail -n 1 | sed 's/ (raftsim.*//')
   > done
-  nodes=1: PASSED: 140 runs; fault tolerance was not tested; 43 scenarios left out by --set
-  nodes=2: PASSED: 140 runs; fault tolerance was not tested; 44 scenarios left out by --set
-  nodes=5: PASSED: 140 runs; 22 scenarios left out by --set
-  nodes=7: PASSED: 140 runs; 25 scenarios left out by --set
-  duration=200ms: PASSED: 140 runs; 39 scenarios left out by --set
-  duration=5s: PASSED: 140 runs; 12 scenarios left out by --set
+  nodes=1: PASSED: 140 runs; fault tolerance was not tested; 46 scenarios left out by --set
+  nodes=2: PASSED: 140 runs; fault tolerance was not tested; 47 scenarios left out by --set
+  nodes=5: PASSED: 140 runs; 25 scenarios left out by --set
+  nodes=7: PASSED: 140 runs; 28 scenarios left out by --set
+  duration=200ms: PASSED: 140 runs; 41 scenarios left out by --set
+  duration=5s: PASSED: 140 runs; 14 scenarios left out by --set
   raft.check_quorum=false: PASSED: 140 runs; 15 scenarios left out by --set

@@ -30,14 +30,14 @@
 
   $ build ok ''; tried() { unwrap | pick -o '(All|[0-9]+ of the) [0-9,]+ single faults of [0-9]+ episodes|PASSED'; }
   $ raftsim test --node ok/my.so --runs required | tried
-  3 of the 796 single faults of 6 episodes
+  1 of the 796 single faults of 6 episodes
   PASSED
   $ raftsim test --node ok/my.so --runs 6000 2>/dev/null | tried
   All 796 single faults of 6 episodes
   PASSED
   $ for i in 1 2; do raftsim test --node ok/my.so --runs 400 --shard $i/2 --json $i.json >out 2>&1; done
   $ raftsim test --node ok/my.so --runs 400 --json whole.json >out 2>&1; raftsim merge 1.json 2.json --json merged.json | tried
-  99 of the 796 single faults of 6 episodes
+  97 of the 796 single faults of 6 episodes
   PASSED
   $ cmp whole.json merged.json
 

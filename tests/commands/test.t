@@ -132,10 +132,13 @@ No call of the built-in Raft can fail, so the scenarios with such faults get ano
 
   $ check --node $tick --runs 66 >out; sed -n '/^determinism/,/^$/p' out | squeeze
   determinism passed 1 run
+  healthy passed 1 run
   single-node passed 1 run
   size passed 3 runs
-  composed passed 6 runs
+  composed passed 4 runs
   quiet passed 9 runs
+  single-faults passed 1 run
+  slow-links passed 1 run
   swarms passed 21 runs
   
   $ unwrap <out | pick -o 'The node does not declare [^.]*|Not tested: [^.]*|[0-9]+ of [0-9]+ rules are off|PASSED.*'
@@ -276,8 +279,8 @@ This one saves no vote while it is the only voter.
 ## With a budget of time, scenarios that only repeat a known failure get no more runs (all)
 
   $ check --node $variants/logged-twice.so --time 1h --stop-after 800 -j 1 --no-shrink | pick -o '^(churn|crashes) UNSAFE [0-9]+'
-  churn UNSAFE 72
-  crashes UNSAFE 4
+  churn UNSAFE 56
+  crashes UNSAFE 2
   [1]
 
 ## A forgotten vote is followed up, even if the budget is small (all)
@@ -400,7 +403,7 @@ One counts answers of its earlier term, and one keeps what it knew of its follow
   1
   $ check --node ../build/tests/dies.so --runs 118 --allow died | causes
   [1] allowed: died
-  PASSED: 118 runs; 1 check waived by --allow, which ended 99 runs early
+  PASSED: 118 runs; 1 check waived by --allow, which ended 96 runs early
 
 ## A broken contract and a hang are broken too (all)
 
@@ -581,7 +584,7 @@ That finds a stall which does not repeat.
   index.html
   ::error title=exactly_once.logged_without_request
   ### raftsim test
-  FAILED: 1 cause in 2 runs; 15 topics not reached
+  FAILED: 1 cause in 2 runs; 18 topics not reached
 
 ## --html replaces its own index, but not the user's
 

@@ -21,6 +21,7 @@ Without -v, the verdict of `raftsim test` fits a terminal of 80 by 24.
 
   $ raftsim test --node ./tick.so --runs 58 --json r.json 2>&1 | without_progress >out; cat out; fits 22 <out
   Passed         Elections, replication, partitions, crashes and * more topics (glob)
+                 1 of the 1,103 single faults of 6 episodes
   Held           Election Safety, Leader Append-Only, Log Matching, Leader
                  Completeness, State Machine Safety and * more properties (glob)
   Partly tested  Exactly Once and Linearizability held, but could only be checked
@@ -46,7 +47,7 @@ It stays that short with many findings and long names, and its last line keeps t
   >   for rule in "one_vote term_never_falls higher_term_wins heeds_leader durable_first".split()]' >many.json
   $ raftsim merge many.json >out; fits 22 <out; pick '^(Tested|-v shows|Note|PASSED)' <out
   Tested: --node xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx
-  -v shows 3 more causes that did not fail the test.
+  -v shows 4 more causes that did not fail the test.
   Note: 1 scenario left out by --set.
   PASSED: 58 runs; 5 safety rules were broken, which fails with --rules
 
