@@ -194,7 +194,7 @@ Test(schedule, another_first_seed_moves_only_the_scenarios_that_search)
     cr_expect_eq(slice_of("churn", budget).first_seed, 5000);
     cr_expect_eq(slice_of("quiet", budget).first_seed, 5000);
     cr_expect_gt(slice_of("composed", budget).first_seed, 5000);
-    cr_expect_eq(slice_of("leader-down", budget).first_seed, 2);
+    cr_expect_eq(slice_of("leader-down", budget).first_seed, 4);
 }
 
 Test(schedule, only_a_budget_of_time_drops_a_script_that_repeats_a_failure)

@@ -62,7 +62,8 @@ static bool can_strike(const struct test *test, enum episode_fault fault,
 }
 
 /* A Raft can be too slow for an episode. Its steps still get their faults, but
- * a pass must not count it. Nothing shows what a black box has done. */
+ * a pass must not count it. Nothing shows what a node without state has done.
+ */
 static bool has_taken_place(const struct test *test, uint32_t episode,
                             const struct outcome *outcome)
 {
