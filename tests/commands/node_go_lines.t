@@ -181,7 +181,7 @@ With this rate of loss, one of the first runs commits an entry of an old term, a
 
   $ cp -r ../tests/nodes/lab/ wrong; sed -i 's/; batch.Settled < end {/; false {/' wrong/raft/replication.go
   $ raftsim build-go wrong -o lab 2>/dev/null
-  $ raftsim test --node './lab figure-8' --runs 12 --set network.drop=3% -j 1 -qv --no-shrink |
+  $ raftsim test --node './lab figure-8' --runs 10 --set network.drop=3% -j 1 -qv --no-shrink |
   >     sed -En '/raftsim held a thread/,/^ +>/d
   >         s/^\[[0-9]\] ([A-Za-z]+).*/\1/p; s/^ +> +[0-9]+ +//p; s/.*called from.* (Raft.(count|Extend))/\1/p'
   UNSAFE

@@ -209,14 +209,18 @@ static struct test_generated generated_runs(const struct test_plan *plan)
 }
 
 /* The quiet runs take what they require of `n_seeds`, and the composed ones the
- * rest. Without those, the first quiet ones get it. */
+ * rest. Without those, the first quiet ones get it. Single faults and slow
+ * links never take the last seed. */
 static void deal_seeds(struct test_plan *plan, uint32_t n_seeds)
 {
     for (size_t i = 0; i < plan->count; i++) {
         struct test_entry *entry = &plan->entries[i];
         if (is_running_quiet(entry)) {
+            enum quiet_family family = entry->scenario.family;
+            bool leaves_one = n_seeds > 0 && (family == QUIET_EPISODES ||
+                                              family == QUIET_DELAYS);
             entry->required_seeds = (uint32_t)sim_min(
-                n_seeds,
+                leaves_one ? n_seeds - 1 : n_seeds,
                 quiet_n_required(test_quiet_runs(plan, &entry->scenario)));
             n_seeds -= entry->required_seeds;
         }
