@@ -208,22 +208,28 @@ static struct test_generated generated_runs(const struct test_plan *plan)
     return generated;
 }
 
-/* The quiet runs take what they require of `n_seeds`, and the composed ones the
- * rest. Without those, the first quiet ones get it. Single faults and slow
- * links never take the last seed. */
+/* Returns how many of the seeds that scripts have given up the entry wants. */
+static uint64_t wanted_seeds(const struct test_plan *plan,
+                             const struct test_entry *entry)
+{
+    if (is_running_quiet(entry)) {
+        return quiet_n_required(test_quiet_runs(plan, &entry->scenario));
+    }
+    return entry->scenario.is_addition && entry->omission == TEST_NOT_OMITTED
+               ? test_required_seeds(&entry->scenario, TEST_ALL_GENERATED)
+               : 0;
+}
+
+/* Each entry in turn takes what it wants of `n_seeds`, but never the last one.
+ * The composed runs get the rest. Without those, the first quiet ones do. */
 static void deal_seeds(struct test_plan *plan, uint32_t n_seeds)
 {
-    for (size_t i = 0; i < plan->count; i++) {
+    for (size_t i = 0; i < plan->count && n_seeds > 1; i++) {
         struct test_entry *entry = &plan->entries[i];
-        if (is_running_quiet(entry)) {
-            enum quiet_family family = entry->scenario.family;
-            bool leaves_one = n_seeds > 0 && (family == QUIET_EPISODES ||
-                                              family == QUIET_DELAYS);
-            entry->required_seeds = (uint32_t)sim_min(
-                leaves_one ? n_seeds - 1 : n_seeds,
-                quiet_n_required(test_quiet_runs(plan, &entry->scenario)));
-            n_seeds -= entry->required_seeds;
-        }
+        uint32_t taken =
+            (uint32_t)sim_min(n_seeds - 1, wanted_seeds(plan, entry));
+        entry->required_seeds += taken;
+        n_seeds -= taken;
     }
 
     struct test_entry *heir =
@@ -242,10 +248,10 @@ static void require_seeds(struct test_plan *plan)
 {
     const struct test_generated generated = generated_runs(plan);
     uint32_t n_replaced = 0;
-    struct test_entry *addition = NULL;
     for (size_t i = 0; i < plan->count; i++) {
         struct test_entry *entry = &plan->entries[i];
         if (entry->omission != TEST_NOT_OMITTED ||
+            entry->scenario.is_addition ||
             test_topics[entry->topic].kind != TOPIC_SCRIPTED) {
             continue;
         }
@@ -254,20 +260,11 @@ static void require_seeds(struct test_plan *plan)
         uint32_t kept = test_required_seeds(&entry->scenario, generated);
         entry->required_seeds =
             kept == 0 && find_running(plan, entry->topic, 1) == NULL ? 1 : kept;
-        if (entry->scenario.is_addition) {
-            addition = entry;
-            continue;
-        }
         plan->required_runs += all;
         n_replaced += all - entry->required_seeds;
         if (entry->required_seeds == 0) {
             entry->omission = OMITTED_FOR_COMPOSED;
         }
-    }
-    if (addition != NULL) {
-        addition->required_seeds =
-            (uint32_t)sim_min(addition->required_seeds, n_replaced);
-        n_replaced -= addition->required_seeds;
     }
     deal_seeds(plan, n_replaced);
 }

@@ -48,8 +48,8 @@ struct test_scenario {
      * it finds the same defects. A test without such runs replaces none. */
     uint32_t composed_seeds, quiet_seeds, family_seeds, episode_seeds;
     enum quiet_family family; /* With the rank TEST_QUIET, which runs it has. */
-    /* Its seeds are taken from the generated runs, as it is newer than they
-     * are. */
+    /* A script that is newer than the generated runs. Like them, it gets seeds
+     * that other scripts give up, so that a pass needs no more runs. */
     bool is_addition;
     bool is_unlimited;     /* Whether a long test runs ever more seeds of it. */
     bool has_large_values; /* Whether values have TEST_LARGE_VALUE_BYTES. */
