@@ -544,7 +544,7 @@ That finds a stall which does not repeat.
 ## A report of a6dace16 opens, and its pass has no floor
 
   $ raftsim merge -v ../tests/failures/test-a6dace16-passed.json | pick '^(elections|minority-down|This|UNDECIDED|PASSED)'
-  minority-down not tested the report has no run of it
+  minority-down not tested no run of it was required or made
   elections passed 1 run
   This test was made by an earlier raftsim, which did not make the runs that a
   UNDECIDED: 20 runs (raftsim's built-in Raft)

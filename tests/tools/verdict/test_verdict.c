@@ -187,7 +187,7 @@ Test(verdict, an_earlier_report_gives_only_the_reasons_that_it_has)
     cr_expect(
         test_omits(&test.verdict, topic_named("elections"), OMITTED_FOR_SET));
     test_add_why_untested(&text, &test.verdict, topic_named("composed"));
-    cr_expect_str_eq(text.bytes, "the report has no run of it");
+    cr_expect_str_eq(text.bytes, "no run of it was required or made");
     free(text.bytes);
 }
 

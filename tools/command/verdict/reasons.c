@@ -56,7 +56,9 @@ void test_add_why_untested(struct sim_text *text,
         sim_text_put(text, "no attack was made");
     } else if ((is_swarms ? test_sum(verdict->required)
                           : verdict->required[topic]) == 0) {
-        sim_text_put(text, "the report has no run of it"); /* An old one. */
+        /* The report is older than the topic, or the Raft has so few scripts
+         * that they left no seed for it. */
+        sim_text_put(text, "no run of it was required or made");
     } else if (verdict->shards.count > 1) {
         sim_text_put(text, "this shard made no run of it");
     } else if (is_swarms) {
