@@ -77,7 +77,10 @@ static void put_json(struct sim_text *text, cJSON *value)
 static void put_range(struct sim_text *text, const struct sim_key *key)
 {
     enum sim_form form = key->type->form;
-    if (key->max > 0) {
+    if (key->max > 0 && form == SIM_FORM_DURATION) {
+        sim_text_add(text, "%s, up to %s", key->min > 0 ? " above 0" : "",
+                     sim_duration(key->max).text);
+    } else if (key->max > 0) {
         sim_text_add(text, ", %" PRIu64 " to ", key->min);
         if (form == SIM_FORM_SIZE) {
             put_json(text, key_size(key->max));
