@@ -108,6 +108,9 @@ Only a test with several causes is told of --against.
   $ pair silent rejects 300
   An old stall can hide
   PASSED
+  $ raftsim sweep s.json --seeds 1..300 -j1 --node silent/my.so --against rejects/my.so --json r.json >out 2>&1
+  $ grep -o '"rare_stall":[[:space:]]*true' r.json | tr -d '\t '
+  "rare_stall":true
   $ pair often rejects 20
   It counts as new: 12 of
   FAILED

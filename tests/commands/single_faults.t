@@ -95,13 +95,14 @@ A commit that changes the timing does not make it new.
   failed leader_completeness.new_leader_lacks_entry attacks/figure-8-in-batches
   failed leader_completeness.new_leader_lacks_entry attacks/figure-8-in-batches
 
-A baseline from before these runs keeps them out, and so stays green.
+Release 1.3.0 wrote this baseline for the first of them, which only got a warning. It keeps the new runs out, and so stays green.
 
-  $ known() { raftsim test --node 256/my.so --runs 300 --no-shrink --baseline known.json "$@" 2>&1 | pick -o '^(PASSED|FAILED)'; }
-  $ build 64 "$any_term"; raftsim test --node 64/my.so --runs required --baseline known.json --update-baseline >out 2>&1
-  $ python3 -c "import json; b = json.load(open('known.json')); b['causes'] = []; b['scenarios'].remove('test/single-faults'); json.dump(b, open('known.json', 'w'))"
-  $ known
+  $ verdict() { raftsim test --node 256/my.so --runs 300 --no-shrink "$@" 2>&1 | pick -o '^(PASSED|FAILED)'; }
+  $ verdict --baseline ../tests/released/baselines/warns-of-figure-8.json
   PASSED
+  $ verdict --stop-after 1
+  FAILED
+  [1]
 
 ## The seeds of slow links go through the range of delays
 

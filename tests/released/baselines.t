@@ -1,6 +1,6 @@
 Release 1.1.0 had no rule for a wrong position in a request, and blamed another step or none. An entry
-of its baselines accepts the cause that its own run shows, and no other. The files in baselines/ are from
-that release.
+of its baselines accepts the cause that its own run shows, and no other. The files in baselines/ that
+these cases use are from that release.
 
   $ [ "$(uname -m)" = x86_64 ] && [ -z "$(left_out symbols)" ] || exit 80
   $ released=../tests/released

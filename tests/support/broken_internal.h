@@ -45,6 +45,7 @@ struct broken_node {
     bool answered;           /* the step's question, in inner's stead */
     uint64_t tag;            /* of the latest read */
     uint64_t dropped_before; /* by its writes */
+    uint64_t deadline_us;    /* of a timer that it holds back */
     size_t image_size;       /* of the image in `bytes` */
 };
 

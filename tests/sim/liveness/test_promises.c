@@ -178,6 +178,27 @@ static void wait_once_it_followed(struct broken_node *self,
     }
 }
 
+/* A new candidate shows a timer of ten minutes, and its real one only a step
+ * later, as a node with threads does while it saves its vote. */
+static void show_far_timer_first(struct broken_node *self,
+                                 const struct sim_input *input)
+{
+    (void)input;
+    struct sim_output *timer = broken__output(self, SIM_OUTPUT_TIMER);
+    if (self->holds_on && timer == NULL) {
+        self->items[self->count++] = (struct sim_output){
+            .kind = SIM_OUTPUT_TIMER, .timer.deadline_us = self->deadline_us};
+    }
+    self->holds_on = timer != NULL && self->after.role == SIM_CANDIDATE &&
+                     self->before.role != SIM_CANDIDATE;
+    if (self->holds_on) {
+        self->deadline_us = timer->timer.deadline_us;
+        timer->timer.deadline_us += UINT64_C(600000000);
+    }
+}
+
+static const struct broken_type no_check_quorum_after_far_timer = {
+    .options = alter_no_check_quorum, .outputs = show_far_timer_first};
 static const struct broken_type never_forwarded = {.input =
                                                        ignore_forwarded_reads};
 static const struct broken_type no_follower_leases = {
@@ -227,6 +248,9 @@ static const struct row {
     {&no_check_quorum, SIM_CHECK_QUORUM_NOT_CHECKED,
      IDLE ", 'faults': [{'at': '700ms', 'isolate': 'leader', 'for': '1200ms'}]",
      0},
+    {&no_check_quorum_after_far_timer, SIM_CHECK_QUORUM_NOT_CHECKED,
+     IDLE ", 'faults': [{'at': '600ms', 'isolate': 'leader', 'for': '1300ms'}]",
+     SIM_PROMISES_TIMEOUTS},
     {&no_catch_up, SIM_CHECK_VOTER_NOT_CAUGHT_UP,
      IDLE ", 'members': [1, 2], 'faults': [{'at': '0s', 'isolate': 3, 'for': "
           "'1200ms'}, {'at': '1s', 'add': 3}]",
