@@ -93,3 +93,8 @@ The clients give up each attempt long before its answer comes.
   $ healthy; healthy --set network.drop=0.01%
   healthy passed
   healthy not tested
+
+With another duration the topic has no required run. Its further runs do not count either.
+
+  $ raftsim test -v --runs 200 --node ../build/tests/tick.so --set duration=3s --set network.drop=0.01% 2>&1 | unwrap | squeeze | pick -o 'healthy (passed|not tested)'
+  healthy not tested

@@ -108,7 +108,12 @@ void test_note_point(struct test *test, size_t index,
 
 static bool misses_point(const struct test_entry *entry)
 {
-    return entry->has_run && !entry->has_reached_point;
+    /* Only required runs show a point. A topic that depends on one, but has no
+     * required seed, has to show it in a retry. */
+    bool lacks_seeds = test_topics[entry->topic].without_point != NULL &&
+                       entry->omission == TEST_NOT_OMITTED &&
+                       entry->required_seeds == 0;
+    return (entry->has_run || lacks_seeds) && !entry->has_reached_point;
 }
 
 /* Returns the path of the scenario with other times, or NULL after an error. */
