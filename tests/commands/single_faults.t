@@ -26,6 +26,13 @@
   [ 0.556931] -- 2 -> 1 append_response lost
   [ 0.557931] 1 <- 3 append_response
 
+The key has a limit, beyond which it is refused.
+
+  $ since() { scenario '"network": {"messages": [{"number": 1, "since": "'$1'", "lost": true}]}' >s.json; }
+  $ since 1h; raftsim check s.json >out 2>&1
+  $ since 4294967297us; refused raftsim run s.json | pick -o 'is more than .*'
+  is more than 3600s, the maximum here
+
 ## A pass says how many single faults it has tried, also from shards (all)
 
   $ build ok ''; tried() { unwrap | pick -o '(All|[0-9]+ of the) [0-9,]+ single faults of [0-9]+ episodes|PASSED'; }
@@ -54,6 +61,11 @@ No node has 128 steps in an episode, so the fault of the second run never strike
   $ episodes; episodes --set raft.election_timeout=1s..2s
   faults of 16 episodes
   faults of 13 episodes
+
+With slow links, a leader begins each change of members, but does not finish it.
+
+  $ episodes --set raft.election_timeout=1s..2s --set network.delay=110ms
+  faults of 7 episodes
 
 ## A defect that needs one fault at one step is found, and its failure is an ordinary scenario (all)
 

@@ -67,11 +67,11 @@ static bool can_strike(const struct test *test, enum episode_fault fault,
 static bool has_taken_place(const struct test *test, uint32_t episode,
                             const struct outcome *outcome)
 {
-    static const enum point points[] = {[EPISODE_ANSWER] = POINT_ANSWER,
+    static const enum point points[] = {[EPISODE_ANSWER] = POINT_ALL_ANSWERS,
                                         [EPISODE_NEW_LEADER] = POINT_NEW_LEADER,
                                         [EPISODE_INSTALL] = POINT_INSTALL,
                                         [EPISODE_TRUNCATION] = POINT_TRUNCATION,
-                                        [EPISODE_CHANGE] = POINT_CHANGE};
+                                        [EPISODE_CHANGE] = POINT_REQUEST};
     return (test->plan.target.compose_support & COMPOSE_STATE) == 0 ||
            (outcome->points & POINT_BIT(points[episodes_goal(episode)])) != 0;
 }
