@@ -224,18 +224,19 @@ static uint64_t wanted_seeds(const struct test_plan *plan,
  * The composed runs get the rest. Without those, the first quiet ones do. */
 static void deal_seeds(struct test_plan *plan, uint32_t n_seeds)
 {
-    for (size_t i = 0; i < plan->count && n_seeds > 1; i++) {
+    struct test_entry *heir =
+        find_running(plan, test_topic_of(TOPIC_COMPOSED), 0);
+    for (size_t i = 0; i < plan->count && n_seeds > 0; i++) {
         struct test_entry *entry = &plan->entries[i];
         uint32_t taken =
             (uint32_t)sim_min(n_seeds - 1, wanted_seeds(plan, entry));
         entry->required_seeds += taken;
         n_seeds -= taken;
+        if (heir == NULL && is_running_quiet(entry)) {
+            heir = entry;
+        }
     }
 
-    struct test_entry *heir =
-        find_running(plan, test_topic_of(TOPIC_COMPOSED), 0);
-    heir =
-        heir != NULL ? heir : find_running(plan, test_topic_of(TOPIC_QUIET), 0);
     if (heir != NULL) {
         heir->required_seeds += n_seeds;
     }
