@@ -116,8 +116,10 @@ static uint64_t multiply(uint64_t value, struct ratio ratio, uint64_t max)
 }
 
 /* Scales an amount. Words such as "never" stay. */
-static void scale_amount(cJSON *item, enum sim_form form, struct ratio ratio)
+static void scale_amount(cJSON *item, const struct sim_key *key,
+                         struct ratio ratio)
 {
+    enum sim_form form = key->type->form;
     const struct ratio inverse = {ratio.over, ratio.times};
     const char *text = item->valuestring;
     struct sim_quantity quantity;
@@ -133,7 +135,10 @@ static void scale_amount(cJSON *item, enum sim_form form, struct ratio ratio)
     } else if ((form == SIM_FORM_DURATION || form == SIM_FORM_DISTRIBUTION ||
                 form == SIM_FORM_PERCENTILES) &&
                sim_read_duration(text, UINT64_MAX, &value)) {
-        quantity = sim_duration(multiply(value, ratio, SIM_MAX_SCENARIO_US));
+        uint64_t max_us = form == SIM_FORM_DURATION && key->max > 0
+                              ? key->max
+                              : SIM_MAX_SCENARIO_US;
+        quantity = sim_duration(multiply(value, ratio, max_us));
     } else if (form == SIM_FORM_SHIFT &&
                sim_read_duration(text + (*text == '-'), UINT64_MAX, &value)) {
         quantity = sim_duration(multiply(value, ratio, SIM_MAX_SCENARIO_US));
@@ -195,7 +200,7 @@ static void scale(cJSON *item, const struct sim_key *key, struct ratio ratio)
         scale_members(item, key, ratio);
     }
     if (cJSON_IsString(item)) {
-        scale_amount(item, type->form, ratio);
+        scale_amount(item, key, ratio);
     }
 }
 /* NOLINTEND(misc-no-recursion) */
