@@ -2,10 +2,10 @@
  * simulator has to treat it. To "show" state is to report it to the simulator.
  * A fault that "aims" at a node takes it for the leader that it is to hit.
  *
- * The simulator reads these traits, and never asks whether a node is a child
- * process. All fields are false for the strictest case: a pure state machine
- * that shows everything, such as raft/. A check is relaxed only by a field of
- * `exempt`. */
+ * The simulator reads these traits. Only the code that runs programs asks
+ * whether a node is a child process. All fields are false for the strictest
+ * case: a pure state machine that shows everything, such as raft/. A check is
+ * relaxed only by a field of `exempt`. */
 #ifndef SIM_TRAITS_H
 #define SIM_TRAITS_H
 

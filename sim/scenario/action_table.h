@@ -1,7 +1,5 @@
 /* The table of actions: the faults and requests that a scenario can cause.
- * A new fault needs a row in actions.c, an enumerator at the end of enum
- * sim_action_kind, a row in sim/faults/handlers.c and, if it takes a node out
- * of the working majority, a state in sim/record/timeline.h. */
+ * sim/README.md, "Extending the simulator", lists what a new fault needs. */
 #ifndef SIM_SCENARIO_ACTION_TABLE_H
 #define SIM_SCENARIO_ACTION_TABLE_H
 

@@ -1,3 +1,5 @@
+/* The recorder of sim/explain/why.h, on top of sim/record. Only programs that
+ * were written for a release call it. */
 #include <assert.h>
 #include <stdlib.h>
 
