@@ -35,17 +35,17 @@ The action "corrupt" flips a bit in the files of a program that declares detects
 
 ## A node must not load a damaged value (all)
 
-  $ DEFECT=unchecked_snapshot run snapshot --seeds 1..3 --until-failure | unwrap | pick -o '[a-z_]+ was violated' | sort -u
-  linearizability was violated
+  $ DEFECT=unchecked_snapshot run snapshot --seeds 1..3 --until-failure | unwrap | pick -o '[A-Z][A-Za-z -]* was violated' | sort -u
+  Linearizability was violated
   [1]
 
 ## A node must not take a damaged file for a missing one (all)
 
   $ DEFECT=damaged_vote_is_missing verdict start
-  FAILED: durable_before_acknowledged was violated
+  FAILED: Durable before Acknowledged was violated
   [1]
   $ DEFECT=damaged_snapshot_is_missing verdict snapshot
-  FAILED: leader_completeness was violated
+  FAILED: Leader Completeness was violated
   [1]
 
 ## A black box shows the harm by a lost write (all)
@@ -53,7 +53,7 @@ The action "corrupt" flips a bit in the files of a program that declares detects
   $ native checksums; verdict log
   AS EXPECTED; 1 expectation not checked
   $ native damage_is_torn; verdict log
-  FAILED: linearizability was violated
+  FAILED: Linearizability was violated
   [1]
 
 ## Only a node that declares it gets the topic (all)

@@ -91,7 +91,7 @@ The example in C, `raftsim init`, and adapters that are a struct sim_library.
   PASSED:
   $ change my_raft.c "s/$store/$early/"
   $ play test/single-node | pick '^(FAILED|BROKEN|AS EXP)'
-  FAILED: monotonic_commit was violated (--node ./my.so)
+  FAILED: Monotonic Commit Index was violated (--node ./my.so)
   [1]
 
 ## A leader may step down while its commit waits for its disk (all)
@@ -117,12 +117,12 @@ It may not commit because it steps down.
   PASSED
   $ change my_raft.c "$first; /voted_for = candidate/{n;d}; s/send_to(raft, candidate, reply);/& save_vote(raft);/"
   $ outcome test/replication
-  FAILED: durable_before_acknowledged was violated (--node ./my.so)
+  FAILED: Durable before Acknowledged was violated (--node ./my.so)
   [1]
   $ change my_raft.c "$first
   >   s/^ *merge_entries(.*/reply.log_index = request->log_index + request->n_entries; send_to(raft, leader, reply); &/"
   $ outcome test/replication
-  FAILED: durable_before_acknowledged was violated (--node ./my.so)
+  FAILED: Durable before Acknowledged was violated (--node ./my.so)
   [1]
 
 ## An entry that is applied before its save does not wait for it (all)
@@ -130,14 +130,14 @@ It may not commit because it steps down.
   $ change my_raft.c '/^uint64_t raft_submit/,/^}/{s/store_entry.*/raft_load(raft, raft->term, command, size);/
   >   s/replicate.*/raft->config.save_entry(raft->config.user, raft->last_index, raft->term, command, size); &/}'
   $ outcome test/single-node
-  FAILED: committed_on_quorum was violated (--node ./my.so)
+  FAILED: Committed on a Quorum was violated (--node ./my.so)
   [1]
 
 ## Two saves are not atomic (all)
 
   $ change my_raft.c 's/^    raft->config.save_vote(/&raft->config.user, 0, 0); &/'
   $ outcome test/churn
-  FAILED: monotonic_term was violated (--node ./my.so)
+  FAILED: Monotonic Term was violated (--node ./my.so)
   [1]
 
 A library may save a new term before it clears its vote, and may save each entry twice.
@@ -154,14 +154,14 @@ A library may save a new term before it clears its vote, and may save each entry
   PASSED
   $ sed -i 's/2 . count >/2 * count + 2 >/' my_raft.c; build my_*.c
   $ outcome test/churn
-  FAILED: durable_before_acknowledged was violated (--node ./my.so)
+  FAILED: Durable before Acknowledged was violated (--node ./my.so)
   [1]
 
 ## The only voter still has to save its vote (all)
 
   $ change my_raft.c '/^static void campaign/,/^}/{/save_vote/d}'
   $ play test/single-node | pick '^(FAILED|BROKEN|AS EXP)'
-  FAILED: durable_before_acknowledged was violated (--node ./my.so)
+  FAILED: Durable before Acknowledged was violated (--node ./my.so)
   [1]
 
 ## Nothing waits for the disk if the library is told of finished writes (all)
@@ -169,7 +169,7 @@ A library may save a new term before it clears its vote, and may save each entry
   $ change my_node.c 's/^static const struct sim_library/static void written(struct sim_adapter *n, uint64_t id) {}\n&/
   >   s/.timeout = timeout/&, .written = written/'
   $ play test/replication | pick '^(FAILED|BROKEN|AS EXP)'
-  FAILED: durable_before_acknowledged was violated (--node ./my.so)
+  FAILED: Durable before Acknowledged was violated (--node ./my.so)
   [1]
 
 ## A library that is told of finished writes may hold its messages back (all)
@@ -249,11 +249,11 @@ What differs from the disk in the end counts.
   [3]
   $ change my_node.c 's/return raft;/sim_adapter_save_vote(node, 0, 0); &/'
   $ outcome test/crashes
-  FAILED: monotonic_term was violated (--node ./my.so)
+  FAILED: Monotonic Term was violated (--node ./my.so)
   [1]
   $ change my_node.c 's/raft_load(.*/& sim_adapter_save_entry(node, i + 1, entry->term, "", 0);/'
   $ outcome test/crashes
-  FAILED: log_matching was violated (--node ./my.so)
+  FAILED: Log Matching was violated (--node ./my.so)
   [1]
 
 ## Mistakes of an adapter are named (all)

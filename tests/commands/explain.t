@@ -234,3 +234,27 @@ What would end a statement, or begin markup, is written as a number.
   $ raftsim explain cut.json | pick 'cut off'
   0.500 s messages among nodes 1 to 49 are cut off
   [1]
+
+## Every screen calls a failure by one name, and explain lists its identifiers (all)
+
+  $ raftsim init >out; sed -i 's/= max(raft->commit_index, committed)/= committed/' my_raft.c
+  $ cc -g -shared -fPIC -I"$(raftsim --includedir)" my_raft.c my_node.c -o my.so
+  $ name() { raftsim "$@" --node ./my.so 2>&1 | unwrap | pick -o 'Monotonic Commit Index|monotonic_commit( |[.][a-z_]+)' | sort -u; }
+  $ name test --runs required --stop-after 1 --no-shrink
+  Monotonic Commit Index
+  [1]
+  $ name run test/churn --portable
+  Monotonic Commit Index
+  monotonic_commit.commit_index_went_back
+  [1]
+  $ name sweep test/churn --portable --seeds 1..1
+  Monotonic Commit Index
+  monotonic_commit.json
+  [1]
+  $ name compare test/churn --seeds 1..1
+  Monotonic Commit Index
+  monotonic_commit
+  $ raftsim explain test/churn --portable --node ./my.so | pick -A 2 '^Identifiers'
+  Identifiers
+  Check: monotonic_commit.commit_index_went_back
+  Rule: commit_never_falls

@@ -21,7 +21,7 @@ A run passes only if each of its failures is excused by itself. against.t has th
   3 died one_vote_per_term(waived)
   0 died(waived) one_vote_per_term(waived)
   $ raftsim run $run --allow died | unnamed | sed 1d
-  Before that, the run has also failed: one_vote_per_term was violated in step 203
+  Before that, the run has also failed: One Vote per Term was violated in step 203
   FAILED: died is waived, but one_vote_per_term.second_vote_in_term is not
   [1]
   $ raftsim explain $run | pick -o 'votes a second time'

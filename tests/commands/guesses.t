@@ -104,7 +104,7 @@ A follower that has the name of the elected leaders is still a finding.
   $ roles '(raft.role == "leader" or raft.term > 1 and self.me == 3) and "LeaderState"'; run twice.json
   exit code 1
   Remark: the role "LeaderState" was taken to mean leader
-  FAILED: election_safety was violated
+  FAILED: Election Safety was violated
 
 ## An exception that asyncio only logs gets a remark (all)
 

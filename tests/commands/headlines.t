@@ -41,7 +41,7 @@ the connection to raftsim is told as a broken contract.
   > done
   FAILED: the process of a node ended
   FAILED: node 1 cannot start after a crash
-  FAILED: snapshot_of_committed was violated
+  FAILED: Snapshot of Committed Entries was violated
   FAILED: the contract between node and simulator was broken
   [3]
 

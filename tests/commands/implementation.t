@@ -86,7 +86,7 @@ Shards that were built with other libraries do not belong together.
   To use the implementation that failed: raftsim run small.json --node 'python3 "it'\''s <bad>.py"'
   AS EXPECTED (raftsim's built-in Raft)
   $ eval "$(sed -n 's/^To use .* failed: //p' end)" | pick '^(FAILED|Note)'
-  FAILED: election_safety was violated (--node 'python3 "it'\''s <bad>.py"', with a substituted library: a.org/<b> 1.1 instead of v1.7)
+  FAILED: Election Safety was violated (--node 'python3 "it'\''s <bad>.py"', with a substituted library: a.org/<b> 1.1 instead of v1.7)
   [1]
 
 A user who gives another node has chosen it.

@@ -50,7 +50,7 @@ Saves, sends and allocations that fail, through sim/library.h.
 
   $ build 's/reply.ok = \(set_vote.*\)/\1 reply.ok = true;/'
   $ outcome test/failed-saves
-  FAILED: durable_before_acknowledged was violated (--node ./my.so)
+  FAILED: Durable before Acknowledged was violated (--node ./my.so)
   [1]
   $ raftsim explain test/failed-saves --portable --node ./my.so | pick -o 'a save of node . fails'
   a save of node 1 fails
@@ -150,7 +150,7 @@ So it is if the acknowledgement waits for another save, but not if the node stop
   $ build "$late"; outcome s.json
   AS EXPECTED (--node ./my.so)
   $ build "$late; s/has_majority(raft, 0)/false/"; raftsim run s.json --portable --node ./my.so | pick '^FAILED'
-  FAILED: progress was violated (--node ./my.so)
+  FAILED: Progress was violated (--node ./my.so)
   [1]
 
 ## A failed save excuses a higher term only in its own step (all)

@@ -161,7 +161,7 @@ Node 1 adds a learner and removes the other voter, which is cut off. It may then
   AS EXPECTED (--node ./my.so)
   $ sed -i 's/"as": "learner"/"as": "voter"/; s/"duration"/"raft": {"catch_up": false}, &/' s.json
   $ outcome s.json
-  FAILED: one_change_at_a_time was violated (--node ./my.so)
+  FAILED: One Change at a Time was violated (--node ./my.so)
   [1]
 
 ## With joint consensus, a request has all members, and an entry its old voters

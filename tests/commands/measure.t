@@ -130,12 +130,12 @@ The samples of one run with these faults; a time stands for its tenths of a seco
   1% 2 0 2
   80% 2 0 0
   $ sed -n '/failed like/,$p' out
-  1%: 2 runs failed like seed 1: linearizability was violated in step 3114
+  1%: 2 runs failed like seed 1: Linearizability was violated in step 3114
     To reproduce it: raftsim run lease-beyond-drift --seed 1 --set expect=null --set raft.clock_drift=1%
     Saved in: raftsim-failures/lease-beyond-drift-1.json
   FAILED: 2 of 4 runs failed (raftsim's built-in Raft)
   $ sed -n 's/^  To reproduce it: //p' out | sh | pick ^FAILED
-  FAILED: linearizability was violated (raftsim's built-in Raft)
+  FAILED: Linearizability was violated (raftsim's built-in Raft)
   [1]
   $ raftsim replay raftsim-failures/* | pick FAILING
   STILL FAILING in the same way (raftsim's built-in Raft)

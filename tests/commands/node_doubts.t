@@ -46,7 +46,7 @@ A leader that never takes a command is still the mistake of the file.
   $ run garbled.py restart.json --failures saved
   exit code 1
   not-a-value
-  FAILED: linearizability was violated
+  FAILED: Linearizability was violated
   $ raftsim replay saved/*.json --node ./garbled.py 2>&1 | unnamed | tail -n 1
     The run is identical to the recorded one, byte for byte.
   [1]

@@ -64,9 +64,9 @@ vote counts once the voter is at rest, and by then it may have made a second lea
   $ build $rafts/sockets
   $ scenario '"nodes": 5, "workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": [1, 2]}]' |
   >     sed 's/"1s"/"30ms"/' >two.json
-  $ run two.json --node './raftsim-node rpc race' --seeds 1..24 | pick -o '(election_safety|one_vote_per_term) was violated' | sort -u
-  election_safety was violated
-  one_vote_per_term was violated
+  $ run two.json --node './raftsim-node rpc race' --seeds 1..24 | pick -o '(Election Safety|One Vote per Term) was violated' | sort -u
+  Election Safety was violated
+  One Vote per Term was violated
   [1]
 
 ## Defects of storage and of the network are found, and their correct twins pass (all)
@@ -300,7 +300,7 @@ One place is one cause, whatever the state in its text. That of an assertion is 
   $ sed 's/"crash": "leader"/"crash": "all", "unfinished_writes": "lost"/' faults.json >power.json
   $ run power.json --node ../tests/nodes/rawnode | tail -n 1
   AS EXPECTED (--node ../tests/nodes/rawnode)
-  $ run power.json --node ./hasty | pick -o '^FAILED: [a-z_]* was violated'
+  $ run power.json --node ./hasty | pick -o '^FAILED: [A-Z][A-Za-z -]* was violated'
   FAILED: * was violated (glob)
   [1]
 

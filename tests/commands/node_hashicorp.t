@@ -108,7 +108,7 @@ See scenarios/hashicorp/README.md.
 ## A failure is saved, replayed, explained and shown (all)
 
   $ run grows.json --failures kept | pick '^FAILED'
-  FAILED: committed_on_quorum was violated (--node hashicorp)
+  FAILED: Committed on a Quorum was violated (--node hashicorp)
   [1]
   $ raftsim replay kept/*.json 2>&1 | tail -n 2
   STILL FAILING in the same way (--node hashicorp)
@@ -122,5 +122,5 @@ See scenarios/hashicorp/README.md.
 
   $ raftsim shrink grows.json --node hashicorp -j 1 -o small.json >/dev/null 2>&1
   $ run small.json | pick '^FAILED'
-  FAILED: committed_on_quorum was violated (--node hashicorp)
+  FAILED: Committed on a Quorum was violated (--node hashicorp)
   [1]

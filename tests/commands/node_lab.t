@@ -100,7 +100,7 @@ taken for what, in many layouts of structs, is tested without a cluster, in test
   "check":"election_safety.leader_without_majority"
   [1]
   $ raftsim run ../scenarios/hashicorp/snapshot-late.json --node './lab old-snapshot' | tail -n 1
-  AS EXPECTED: state_machine_safety was violated (--node './lab old-snapshot')
+  AS EXPECTED: State Machine Safety was violated (--node './lab old-snapshot')
 
 ## A snapshot is checked when it is taken (all)
 
@@ -109,10 +109,10 @@ Node 1 gets a command that is committed only in the next term. No snapshot is se
   $ scenario '"nodes": 3, "workload": {"clients": 0}, "snapshots": {"every": 1}, "network": {"delay": "5ms"}, "faults": [
   >     {"at": "0s", "expire_timer": 1}, {"at": "40ms", "propose": {"to": 1, "key": "k0"}}, {"at": "47ms", "isolate": 1, "for": "5ms"},
   >     {"at": "48ms", "expire_timer": 2}, {"at": "100ms", "propose": {"to": 2, "key": "k0"}}]' >later.json
-  $ verdicts() { raftsim run later.json --seeds 1..4 --node "$1" 2>/dev/null | pick -o 'snapshot_of_committed was violated|^4 of 4' | uniq; }
+  $ verdicts() { raftsim run later.json --seeds 1..4 --node "$1" 2>/dev/null | pick -o 'Snapshot of Committed Entries was violated|^4 of 4' | uniq; }
   $ copy wrong; sed -i 's/^\t\tr.compact(index, r.epochAt(index), image)/&; r.CutEpoch = r.Epoch/' wrong/raft/raft.go
   $ verdicts wrong
-  snapshot_of_committed was violated
+  Snapshot of Committed Entries was violated
   [1]
   $ built; verdicts ./lab
   4 of 4
@@ -160,7 +160,7 @@ A snapshot of a no-op that only the leader has is still a failure.
   $ verdict alone.json src | tail -n 1
   AS EXPECTED
   $ verdict alone.json eager | tail -n 1
-  FAILED: snapshot_of_committed was violated
+  FAILED: Snapshot of Committed Entries was violated
   [1]
 
 ## Figure 8 is found, replayed, explained and shown (all)
@@ -182,7 +182,7 @@ A snapshot of a no-op that only the leader has is still a failure.
   [1]
   $ raftsim shrink found/figure-8-*[0-9].json --node './lab figure-8' -j 1 -o small.json >/dev/null 2>&1
   $ raftsim run small.json --node './lab figure-8' | pick '^FAILED'
-  FAILED: leader_completeness was violated (--node './lab figure-8')
+  FAILED: Leader Completeness was violated (--node './lab figure-8')
   [1]
 
 ## The step to blame is told in the words of the paper (all)
@@ -221,7 +221,7 @@ The late follower is still blamed if it stores more than it got.
   $ sed -i 's/^\t*r.Tail = append(r.Tail\[:index-r.Cut-1\], batch.*/&; if r.me == 0 { r.Tail = append(r.Tail, each) }/' twice/raft/replication.go
   $ raftsim build-go twice -o lab 2>/dev/null
   $ raftsim run compacts.json --rules --node './lab sends-late' | pick '^FAILED' | unnamed
-  FAILED: log_matching was violated
+  FAILED: Log Matching was violated
   [1]
 
 ## Harmless habits are not blamed (all)
@@ -253,7 +253,7 @@ A candidate whose log is saved needs its term and own vote only when it leads. N
   $ raftsim run rivals.json --node './lab gives-up' | tail -n 1
   AS EXPECTED (--node './lab gives-up')
   $ raftsim run rivals.json --node './lab two-minds' | pick '^FAILED'
-  FAILED: one_vote_per_term was violated (--node './lab two-minds')
+  FAILED: One Vote per Term was violated (--node './lab two-minds')
   [1]
   $ scenario '"nodes": 3, "workload": {"clients": 0}, "faults": [{"at": "0s", "isolate": 1, "for": "50ms"},
   >     {"at": "0s", "expire_timer": 1}, {"at": "1ms", "crash": 1, "for": "1ms"}]' >unsaved.json
@@ -267,8 +267,8 @@ clock does not suit timeouts that are constants, so a portable run has none.
 
   $ scenario '"nodes": 3, "clocks": [{"nodes": 3, "rate": "900%"}], "expect": {"progress_within": "5s"}, "faults": [
   >     {"at": "0s", "crash": 3, "for": "600ms"}, {"at": "600ms", "crash": "leader", "for": "1ms"}]' >fast.json
-  $ raftsim run fast.json --seeds 1..4 --node './lab waits-anew' | pick -o 'progress was violated' | uniq
-  progress was violated
+  $ raftsim run fast.json --seeds 1..4 --node './lab waits-anew' | pick -o 'Progress was violated' | uniq
+  Progress was violated
   [1]
   $ raftsim run fast.json --portable --seeds 1..2 --node './lab waits-anew' | tail -n 1
   2 of 2 runs as expected (--node './lab waits-anew')

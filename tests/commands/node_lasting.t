@@ -52,9 +52,9 @@ A value is only for a plain write.
   $ state() { raftsim run test/recovered-state --portable --node ./compacting.py 2>&1 | unnamed | pick '^(FAILED|AS EXPECTED)'; }
   $ state; for node in 1 2 3; do DEFECT=one_forgets FORGETFUL=$node state; done
   AS EXPECTED
-  FAILED: linearizability was violated
-  FAILED: linearizability was violated
-  FAILED: linearizability was violated
+  FAILED: Linearizability was violated
+  FAILED: Linearizability was violated
+  FAILED: Linearizability was violated
   [1]
 
 Such a read names no key, and needs a service.

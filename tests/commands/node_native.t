@@ -18,7 +18,7 @@ calls are compared with Linux's in tests/probes. RAFTSIM_NODES selects a kit tha
 
   $ finds() { # SETTINGS DEFECT SCENARIO
   >   plant "$1" "$2"
-  >   run "${@:3}" --seeds 1..50 --until-failure -q | pick -o '[a-z_]+ was violated' | sed -n 1p
+  >   run "${@:3}" --seeds 1..50 --until-failure -q | pick -o '[A-Z][A-Za-z -]* was violated' | sed -n 1p
   > }
 
 `trick` lets tricks.cc be the node, and `error` prints why mine.json is refused.
@@ -51,19 +51,19 @@ calls are compared with Linux's in tests/probes. RAFTSIM_NODES selects a kit tha
 ## Defects of the Raft are found by its state
 
   $ finds with_state no_fsync power.json
-  durable_before_acknowledged was violated
+  Durable before Acknowledged was violated
   [1]
   $ finds with_state figure_8 test/figure-8 --portable
-  leader_completeness was violated
+  Leader Completeness was violated
   [1]
 
 ## Other defects are found by its state, and the Raft without them passes (all)
 
   $ finds with_state forgotten_vote test/crashes --portable
-  durable_before_acknowledged was violated
+  Durable before Acknowledged was violated
   [1]
   $ finds with_state even_majority test/elections --portable --set nodes=4
-  election_safety was violated
+  Election Safety was violated
   [1]
   $ settings with_state; verdict test/figure-8 --portable --rules
   AS EXPECTED
@@ -86,7 +86,7 @@ calls are compared with Linux's in tests/probes. RAFTSIM_NODES selects a kit tha
   $ settings with_state; verdict coups.json --seeds 1..4 -q
   4 of 4 runs as expected
   $ finds with_state race coups.json
-  log_matching was violated
+  Log Matching was violated
   [1]
 
 ## Defects that a client can see are found in a black box (all)
@@ -94,13 +94,13 @@ calls are compared with Linux's in tests/probes. RAFTSIM_NODES selects a kit tha
   $ settings black_box; verdict power.json
   AS EXPECTED
   $ finds black_box no_fsync power.json
-  linearizability was violated
+  Linearizability was violated
   [1]
   $ finds black_box stale_read test/partitions --portable
-  linearizability was violated
+  Linearizability was violated
   [1]
   $ finds black_box early_reply test/partitions --portable
-  linearizability was violated
+  Linearizability was violated
   [1]
 
 ## An exception at a refused connection, and a read that takes a part for the whole, are found (all)
@@ -260,7 +260,7 @@ The same holds in a sweep, which saves no failure.
 It is a violation if the log stays like that.
 
   $ trick "half 'follower 3 0 2|1 1|2 2|3 3'" -e '1a"snapshots": true,'; verdict idle.json
-  FAILED: log_matching was violated
+  FAILED: Log Matching was violated
   [1]
 
 ## A port can be had once for each kind of IP
@@ -436,7 +436,7 @@ Its lines may end in CR LF, and an empty one does not end the log.
   $ examine() {
   >   plant "$1" no_fsync
   >   raftsim sweep power.json --node mine.json --seeds 1..3 -j 1 -q --failures "$1" 2>&1 |
-  >     pick -o '[a-z_]+ was violated' | sed -n 1p
+  >     pick -o '[A-Z][A-Za-z -]* was violated' | sed -n 1p
   >   saved=$(ls "$1"/power-*.json | sed -n 1p)
   >   raftsim replay $saved --node mine.json --json | members end
   >   raftsim explain $saved --node mine.json | unwrap | pick -o "$2" | uniq
@@ -444,11 +444,11 @@ Its lines may end in CR LF, and an empty one does not end the log.
   >     pick 'shows the run' >/dev/null
   > }
   $ examine with_state 'data in raft-'
-  durable_before_acknowledged was violated
+  Durable before Acknowledged was violated
   "end":"same"
   data in raft-
   $ examine black_box 'An acknowledged write was lost|not synced: data in raft-|by lease'
-  linearizability was violated
+  Linearizability was violated
   "end":"same"
   An acknowledged write was lost
   not synced: data in raft-
@@ -461,12 +461,12 @@ Its lines may end in CR LF, and an empty one does not end the log.
   >   run "$1.json" | unnamed | pick -o '^Shrunk from power.json|^FAILED.*|^AS EXPECTED.*'
   > }
   $ shrunk with_state
-  durable_before_acknowledged was violated
+  Durable before Acknowledged was violated
   Shrunk from power.json
-  FAILED: durable_before_acknowledged was violated
+  FAILED: Durable before Acknowledged was violated
   [1]
   $ shrunk black_box
-  linearizability was violated
+  Linearizability was violated
   Shrunk from power.json
-  FAILED: linearizability was violated
+  FAILED: Linearizability was violated
   [1]

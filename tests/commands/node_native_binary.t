@@ -90,6 +90,6 @@ With `until`, a reply has several frames. A frame that is cut short is no reply.
   answers the write: refused (the server
   $ glue '' true; verdict
   AS EXPECTED
-  $ glue early_reply false; run --portable --seeds 1..20 --until-failure -q | pick -o '[a-z_]+ was violated'
-  linearizability was violated
+  $ glue early_reply false; run --portable --seeds 1..20 --until-failure -q | pick -o '[A-Z][A-Za-z -]* was violated'
+  Linearizability was violated
   [1]

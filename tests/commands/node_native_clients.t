@@ -169,9 +169,9 @@ The client gives up its write with the next step. The server answers after more 
   >   lost="@w$1" http; verdict; lost="@w$2" redis "$bulk" '$-1\r\n'; verdict; lost="@w$3" lines; verdict
   > }
   $ wait_s=7 each "$ok$empty" '+OK\r\n' 'done\n'
-  FAILED: linearizability was violated
-  FAILED: linearizability was violated
-  FAILED: linearizability was violated
+  FAILED: Linearizability was violated
+  FAILED: Linearizability was violated
+  FAILED: Linearizability was violated
   [1]
   $ wait_s=7 each 'HTTP/1.1 503 No\r\n'"$empty" '-ERR no\r\n' 'failed\n'
   AS EXPECTED
@@ -188,9 +188,9 @@ The client gives up its write with the next step. The server answers after more 
   >   redis "$bulk" '$-1\r\n' '@w-ERR no\r\n'; verdict; lines '@wno\n'; verdict
   > }
   $ write=', "refused": ["*no"]' each
-  FAILED: linearizability was violated
-  FAILED: linearizability was violated
-  FAILED: linearizability was violated
+  FAILED: Linearizability was violated
+  FAILED: Linearizability was violated
+  FAILED: Linearizability was violated
   [1]
   $ each
   AS EXPECTED
@@ -204,7 +204,7 @@ The client gives up its write with the next step. The server answers after more 
   >   {"at": "50ms", "propose": {"to": 1, "key": "lost", "client": 1}},
   >   {"at": "51ms", "read": {"to": 1, "key": "a", "client": 1}}, {"at": "8s", "read": {"to": 1, "key": "lost"}}'
   $ lost='@wdone\n' lines; verdict
-  FAILED: linearizability was violated
+  FAILED: Linearizability was violated
   [1]
   $ lost='@wfailed\n' lines; verdict
   AS EXPECTED
@@ -212,7 +212,7 @@ The client gives up its write with the next step. The server answers after more 
   $ lines '@wdone\n'; verdict
   AS EXPECTED
   $ write=', "refused": ["no"]' lines '@wno\n'; verdict
-  FAILED: linearizability was violated
+  FAILED: Linearizability was violated
   [1]
   $ lines '@wno\n'; verdict
   AS EXPECTED
@@ -224,8 +224,8 @@ Two reads share their connection with some seeds. With the others, the settings 
   $ script 4s '{"at": "10ms", "propose": {"to": 1, "key": "a"}}, {"at": "20ms", "propose": {"to": 1, "key": "b"}},
   >   {"at": "50ms", "read": {"to": 1, "key": "a"}}, {"at": "60ms", "read": {"to": 1, "key": "a"}}'
   $ limit='"max_command_length": 14,' client=', "pipelines": true' wait_s=1 redis '@w$@n\r\n@o\r\n' '$-1\r\n'
-  $ for seed in {1..8}; do run --seed $seed | pick -o 'linearizability was violated|written to another key'; done | sort -u
-  linearizability was violated
+  $ for seed in {1..8}; do run --seed $seed | pick -o 'Linearizability was violated|written to another key'; done | sort -u
+  Linearizability was violated
   written to another key
   [1]
 

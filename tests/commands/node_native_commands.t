@@ -25,7 +25,7 @@ Commands of any length under the native kit, and a log in a mapped file. Most ca
   $ settings; verdict kill.json --seeds 1..20 -q
   20 of 20 runs as expected
   $ verdict kill.json --set 'disk={"loses_unsynced": true}'
-  FAILED: durable_before_acknowledged was violated
+  FAILED: Durable before Acknowledged was violated
   [1]
 
 ## A command may be longer than any buffer of the kit

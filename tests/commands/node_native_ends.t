@@ -69,9 +69,9 @@ Glue is not asked after the exit.
 ## A member that keeps exiting fails the run, although the clients are served (all)
 
   $ settings './ends always' '"restart_on_exit": [1],'
-  $ run | unwrap | pick -o 'node 2 has exited [0-9]+ times, and still does not stay up|FAILED: [a-z]* was violated'
+  $ run | unwrap | pick -o 'node 2 has exited [0-9]+ times, and still does not stay up|FAILED: [A-Z][A-Za-z -]* was violated'
   node 2 has exited * times, and still does not stay up (glob)
-  FAILED: progress was violated
+  FAILED: Progress was violated
   [1]
 
 ## A crash has its place in the source, and the node's last lines (all)
@@ -127,7 +127,7 @@ Glue is not asked after the exit.
 It has not begun to listen, so no wait is long enough to blame the port.
 
   $ run --set expect.progress_within=20s | unnamed | pick '^FAILED'
-  FAILED: progress was violated
+  FAILED: Progress was violated
   [1]
 
 ## A function of a header is named with that header

@@ -36,7 +36,7 @@ Client programs under the native kit. tests/nodes/native/client.c says what each
 
   $ alone "$(program check)" "$stale"; run calm.json | pick -o '^Client program 1: .*|^FAILED: [a-z_ ]*'
   Client program 1: the key own11 is missing
-  FAILED: client_programs was violated
+  FAILED: Client Programs' Checks was violated
   [1]
   $ failure calm.json
   client_programs.exit_code: 10

@@ -18,7 +18,7 @@ answers reads from what it has committed.
   >   {"at": "400ms", "propose": {"to": 1, "key": "a"}}, {"at": "500ms", "read": {"to": 3, "key": "a"}}' ', "despite_faults": true'
   $ plant stale_read; verdict
   Stale read: client 1 got v1 instead of v2
-  FAILED: linearizability was violated
+  FAILED: Linearizability was violated
   [1]
   $ plant stale_read -e "$stale"; run --trace trace --details >out; unnamed <out | pick '^(FAILED|AS EXPECTED)'
   AS EXPECTED
@@ -44,14 +44,14 @@ The verdict says what was not checked.
   >   {"at": "400ms", "expire_timer": 2}, {"at": "700ms", "propose": {"to": 2, "key": "b"}}'
   $ plant 'stale_read early_reply' -e "$stale"; verdict
   An acknowledged write was lost
-  FAILED: linearizability was violated
+  FAILED: Linearizability was violated
   [1]
   $ run | unwrap | pick -o 'Reads may be stale, but.* for [0-9.]* s'
   Reads may be stale, but the client had been asking one node after the other for 2.000 s
   [1]
   $ plant 'stale_read early_reply' -e "$stale" -e '1a"state": true,'; verdict
   An acknowledged write was lost
-  FAILED: linearizability was violated
+  FAILED: Linearizability was violated
   [1]
   $ plant stale_read -e "$stale" -e '1a"state": true,'; verdict
   AS EXPECTED
@@ -70,8 +70,8 @@ The verdict says what was not checked.
   $ store done @v; verdict
   AS EXPECTED
   $ store done "cmd$(printf %080d)x"; verdict
-  FAILED: linearizability was violated
+  FAILED: Linearizability was violated
   [1]
   $ store no @v; verdict
-  FAILED: linearizability was violated
+  FAILED: Linearizability was violated
   [1]

@@ -44,8 +44,8 @@ in another format. `new_format` still reads the old one, and `only_new_format` d
 The run of a seed differs between compilers and C libraries.
 
   $ upgrade black_box only_new_format
-  $ run test/upgrade --portable --seeds 1..20 --until-failure -q | pick -o '[a-z_]+ was violated'
-  linearizability was violated
+  $ run test/upgrade --portable --seeds 1..20 --until-failure -q | pick -o '[A-Z][A-Za-z -]* was violated'
+  Linearizability was violated
   [1]
   $ upgrade with_state only_new_format
   $ scenario '"workload": {"clients": 1, "rate": "20/s", "sessions": false},
@@ -53,7 +53,7 @@ The run of a seed differs between compilers and C libraries.
   >   {"at": "50ms", "pause": 2, "for": "1ms"}, {"at": "400ms", "upgrade": 1, "for": "1ms"}]' >one.json
   $ run one.json --failures saved | tr -s ' \n' ' ' | pick -o 'When the run ended[^.]*|FAILED[^(]*violated'
   When the run ended, node 1 had the new version, and nodes 2, 3 the old one
-  FAILED: durable_before_acknowledged was violated
+  FAILED: Durable before Acknowledged was violated
   [1]
   $ raftsim shrink saved/*.json --node mine.json -j 1 --output small.json >/dev/null 2>&1
   $ pick -o '"(upgrade|pause)"' <small.json

@@ -22,25 +22,25 @@ each order without a program; here real threads make them.
 ## A leader that takes a higher term and goes on leading is found (all)
 
   $ DEFECT=role_changed_later run any_order.py test/churn --portable --set host.preempts=false --seed 3
-  FAILED: election_safety was violated
+  FAILED: Election Safety was violated
   [1]
 
 ## A vote that is cleared after the next one was given is found (all)
 
   $ DEFECT=vote_cleared_later run any_order.py test/second-vote --portable --seed 2
-  FAILED: one_vote_per_term was violated
+  FAILED: One Vote per Term was violated
   [1]
 
 ## A vote that is saved before its term is found (all)
 
   $ DEFECT=vote_saved_first run any_order.py test/files --portable --set workload.once=0% --set snapshots.every=1000 --seed 2
-  FAILED: durable_before_acknowledged was violated
+  FAILED: Durable before Acknowledged was violated
   [1]
 
 ## A truncation that is saved before the entries that replace it is found (all)
 
   $ DEFECT=truncation_saved_first run any_order.py test/churn --portable --set host.preempts=false --seed 1
-  FAILED: committed_on_quorum was violated
+  FAILED: Committed on a Quorum was violated
   [1]
 
 ## A snapshot that keeps the term of the one before it is found (all)
@@ -70,7 +70,7 @@ each order without a program; here real threads make them.
   AS EXPECTED; 1 expectation not checked
   $ sed -i 's/self.vote not in (None, request\["from"\])/self.vote == self.me/' threaded_raft.py
   $ run busy.py test/second-vote --portable --seed 1
-  FAILED: election_safety was violated
+  FAILED: Election Safety was violated
   [1]
 
 ## A program that reports changes, and not variables, is read by the same principle (all)

@@ -76,13 +76,13 @@ class is tested without a cluster, in tests/kits/python.
 ## A missing fsync and a race are found (all)
 
   $ finds no_fsync unsynced
-  FAILED: committed_on_quorum was violated (--node ../tests/python/threaded.py)
+  FAILED: Committed on a Quorum was violated (--node ../tests/python/threaded.py)
   [1]
   $ coups=$(for n in {0..15}; do echo "{\"at\": \"$((60 * n))ms\", \"expire_timer\": $((n % 3 + 1))}"; done)
   $ scenario '"workload": {"clients": 6, "sessions": false, "timeout": "50ms"},
   >   "faults": ['"$(paste -sd, <<<"$coups")]" >coups.json
-  $ DEFECT=race run coups.json --seeds 1..3 -q | pick -o '[a-z_]* was violated' | uniq
-  log_matching was violated
+  $ DEFECT=race run coups.json --seeds 1..3 -q | pick -o '[A-Z][A-Za-z -]* was violated' | uniq
+  Log Matching was violated
   [1]
 
 ## A thread that dies of a refusal, and a read that takes a part for the whole, are found (all)
@@ -95,7 +95,7 @@ A follower is killed for a while, and falls behind.
   $ run killed.json | tail -n 1
   AS EXPECTED (--node ../tests/python/threaded.py)
   $ DEFECT=never_refused run killed.json | pick '^FAILED'
-  FAILED: progress was violated (--node ../tests/python/threaded.py)
+  FAILED: Progress was violated (--node ../tests/python/threaded.py)
   [1]
   $ why() { raftsim explain killed.json --seed 1 --node $threaded | unwrap; }
   $ DEFECT=never_refused why | pick -o 'a thread or task ended with [A-Za-z]* in [a-z_.]*'
@@ -180,13 +180,13 @@ It is no sign of a defect if a timer is cancelled, or if an exception leaves a `
 ## Other planted defects are found, and the Raft without them passes (all)
 
   $ finds figure_8 figure-8
-  FAILED: leader_completeness was violated (--node ../tests/python/threaded.py)
+  FAILED: Leader Completeness was violated (--node ../tests/python/threaded.py)
   [1]
   $ finds forgotten_vote crashes
-  FAILED: durable_before_acknowledged was violated (--node ...ython/threaded.py)
+  FAILED: Durable before Acknowledged was violated (--node ...ython/threaded.py)
   [1]
   $ finds even_majority elections --set host.preempts=false --seed 2
-  FAILED: election_safety was violated (--node ../tests/python/threaded.py)
+  FAILED: Election Safety was violated (--node ../tests/python/threaded.py)
   [1]
   $ raftsim run test/figure-8 test/crashes --node $threaded --portable --rules 2>&1 | tail -n 1
   2 of 2 scenarios as expected (--node ../tests/python/threaded.py)
@@ -195,15 +195,15 @@ It is no sign of a defect if a timer is cancelled, or if an exception leaves a `
 
   $ python_with pysyncobj >/dev/null || exit 80
   $ node=pysyncobj run pysyncobj/term-forgotten | tail -n 1
-  AS EXPECTED: durable_before_acknowledged was violated (--node pysyncobj)
+  AS EXPECTED: Durable before Acknowledged was violated (--node pysyncobj)
 
 ## What else was found in PySyncObj (all)
 
   $ python_with pysyncobj >/dev/null || exit 80
   $ node=pysyncobj run pysyncobj/commit-goes-back | tail -n 1
-  AS EXPECTED: monotonic_commit was violated (--node pysyncobj)
+  AS EXPECTED: Monotonic Commit Index was violated (--node pysyncobj)
   $ node=pysyncobj run pysyncobj/search-starts-again | tail -n 1
-  AS EXPECTED: progress was violated (--node pysyncobj)
+  AS EXPECTED: Progress was violated (--node pysyncobj)
   $ node=pysyncobj run pysyncobj/large-command 2>&1 | pick -o 'crashed: IndexError in journal.py' | uniq
   crashed: IndexError in journal.py
   [3]
@@ -332,7 +332,7 @@ It logs them at once, and commits one at a time.
   $ scenario '"workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": 1},
   >   {"at": "20ms", "crash": 3}, {"at": "50ms", "crash": [1, 2], "for": "1ms"}]' >vote.json
   $ run vote.json --failures kept | pick '^FAILED' | unnamed
-  FAILED: durable_before_acknowledged was violated
+  FAILED: Durable before Acknowledged was violated
   [1]
   $ raftsim replay kept/*.json --node $threaded 2>&1 | tail -n 2
   STILL FAILING in the same way (--node ../tests/python/threaded.py)

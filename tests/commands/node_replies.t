@@ -137,11 +137,11 @@ So is one whose end is not recognised.
     node 1: the server answered: no such key
     /client/read: "ok" is 'is *', and "missing" is 'none'
   $ native "$lines"; raftsim run script.json --node mine.json | pick '^FAILED'
-  FAILED: linearizability was violated (--node mine.json)
+  FAILED: Linearizability was violated (--node mine.json)
   [1]
   $ script odd; odd='busy\n' native "$lines"; raftsim run script.json --node mine.json | unwrap | pick -o 'The last read[^)]*\)|FAILED: [a-z ]*'
   The last read failed at node 1 with "the server answered: busy" (/client/read: "ok" is 'is *', and "missing" is 'none')
-  FAILED: progress was violated
+  FAILED: Progress was violated
   [1]
 
 ## A test keeps to the file's size of cluster, and counts the reads that fit no pattern (all)
@@ -160,7 +160,7 @@ The second run has many reads.
   $ scenario '"nodes": 1, "workload": {"clients": 0}, "expect": {"progress_within": "2s"},
   >   "faults": [{"at": "50ms", "propose": {"to": 1, "key": "odd"}}]' >stall.json
   $ odd='busy\n' native "$lines"; raftsim run stall.json --node mine.json --failures saved | pick '^FAILED'
-  FAILED: progress was violated (--node mine.json)
+  FAILED: Progress was violated (--node mine.json)
   [1]
   $ native "$lines" 'stored\n'; refused raftsim shrink saved/*.json --node mine.json -o min.json | pick -o '"ok" is .done.'
   "ok" is 'done'

@@ -56,17 +56,17 @@ Without that, the followers' clocks jump over their promises, and the explanatio
   >       {"when": {"leader_elected": "any"}, "after": "2ms", "propose": {"to": "it", "key": "k0"}},
   >       {"after": "5ms", "read": {"to": "previous leader", "key": "k0"}}]' >replaced.json
   >   for node in ./silent.py ./leasing.py; do
-  >     run replaced.json --portable --seeds 1..4 -q | pick -o 'linearizability was violated|4 of 4 runs.*' | sed -n 1p
+  >     run replaced.json --portable --seeds 1..4 -q | pick -o 'Linearizability was violated|4 of 4 runs.*' | sed -n 1p
   >   done
   > }
   $ replaced '{"after": "0s", "expire_timer": 3}, {"after": "3ms", "expire_timer": 2}'
-  linearizability was violated
+  Linearizability was violated
   4 of 4 runs as expected
   $ replaced '{"after": "0s", "clock": {"nodes": "followers", "jump": "160ms"}}'
-  linearizability was violated
+  Linearizability was violated
   4 of 4 runs as expected
   $ replaced '{"after": "0s", "clock": {"nodes": "followers", "rate": "900%"}}'
-  linearizability was violated
+  Linearizability was violated
   4 of 4 runs as expected
   $ node=./silent.py explain replaced.json --portable >/dev/null; says 'If it reads by lease, [^,]*'
   If it reads by lease, set `leases` in your file
@@ -153,13 +153,13 @@ The deposed leader says OK when another entry is committed at the index of the w
   The rule A server answers a write with OK only after its entry is committed
   $ late '{"after": "0s", "cut": {"from": "previous leader", "to": "clients"}},'
   $ DEFECT=by_index run late.json --trace trace | pick '^FAILED'
-  FAILED: linearizability was violated
+  FAILED: Linearizability was violated
   [1]
   $ pick -o 'to a client is lost|key lost: client 1 wrote' <trace | head -n 2
   to a client is lost
   key lost: client 1 wrote
   $ DEFECT=by_index run test/own-service --portable --seed 1 | pick '^FAILED'
-  FAILED: linearizability was violated
+  FAILED: Linearizability was violated
   [1]
 
 ## Mistakes in write() and read() accuse no Raft (all)
@@ -177,7 +177,7 @@ After many right values, that is the server's defect.
   $ cp ../tests/python/store.py .
   $ sed -i 's/^    def read(self, key):/&\n        self.n = getattr(self, "n", 0) + 1; key = "k0" if self.n > 60 else key/' store.py
   $ run keys.json --set duration=6s --set workload.stop=null | pick '^FAILED|^raftsim'
-  FAILED: linearizability was violated
+  FAILED: Linearizability was violated
   [1]
 
 ## A store that applies nothing when it is alone has a defect (all)
@@ -185,7 +185,7 @@ After many right values, that is the server's defect.
   $ sed -i 's/^        self.apply()/        self.peers and self.apply()/' store_raft.py
   $ scenario '"nodes": 1, '"$clients" >alone.json
   $ run alone.json | pick '^FAILED|^raftsim'
-  FAILED: linearizability was violated
+  FAILED: Linearizability was violated
   [1]
 
 ## A reply of None is a call that failed, and any other TypeError is a mistake (all)
@@ -250,7 +250,7 @@ After many right values, that is the server's defect.
   by its service
   AS EXPECTED
   $ alone write,read immediate once | pick '^FAILED'
-  FAILED: linearizability was violated
+  FAILED: Linearizability was violated
   [1]
   $ alone write,read immediate twice | unwrap | pick -o '/results/1: .* once;' | sed 's/: .* is/: ... is/'
   /results/1: ... is waiting; give its "id" and an "outcome", once;
@@ -280,7 +280,7 @@ After many right values, that is the server's defect.
   $ run snapshots.json | tail -n 1
   AS EXPECTED
   $ DEFECT=image_not_loaded run snapshots.json | pick '^FAILED'
-  FAILED: linearizability was violated
+  FAILED: Linearizability was violated
   [1]
 
 ## 'raftsim test' finds each defect of the service in its first runs (long)

@@ -16,7 +16,7 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
   s.json: waived by --allow: exactly_once.logged_without_request, in 12 runs, first with seed 1
   12 of 12 runs as expected (--node ../build/tests/variants/logged-twice.so)
   $ raftsim run s.json --node $twice --allow progress | pick ^FAILED
-  FAILED: exactly_once was violated (--node ...d/tests/variants/logged-twice.so)
+  FAILED: Exactly Once was violated (--node ...d/tests/variants/logged-twice.so)
   [1]
   $ ls
   s.json
@@ -24,7 +24,7 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
 ## --allow waives failures of a sweep, also in its report and its corpus
 
   $ raftsim sweep s.json --node $twice --seeds 1..1 --corpus f -q | sed -n 1p
-  s.json, seed 1: exactly_once was violated in step 90
+  s.json, seed 1: Exactly Once was violated in step 90
   [1]
   $ raftsim sweep s.json --node $twice --seeds 1..30 --corpus f --allow exactly_once --json r.json 2>/dev/null
   corpus, s-1.json: not counted, because it is waived by --allow

@@ -99,10 +99,10 @@ Even at any pace, commands have to be committed.
 
   $ in_c 's/2 . count >/2 * count + 2 >/'
   $ verdict isolated-node
-  FAILED: durable_before_acknowledged was violated
+  FAILED: Durable before Acknowledged was violated
   [1]
   $ verdict deaf-leader-stays
-  FAILED: durable_before_acknowledged was violated
+  FAILED: Durable before Acknowledged was violated
   [1]
 
 ## No shipped scenario fails the example in C (all)
@@ -120,7 +120,7 @@ Even at any pace, commands have to be committed.
   "verdict":"as_expected"
   "truncation":3
   $ in_c 's/raft->log.index..term == raft->term/true/'; verdict figure-8
-  FAILED: leader_completeness was violated
+  FAILED: Leader Completeness was violated
   [1]
   $ in_python; figures
   "verdict":"as_expected"
@@ -128,7 +128,7 @@ Even at any pace, commands have to be committed.
   "verdict":"as_expected"
   "truncation":3
   $ in_python 's/ and self.term_at(index) == self.term//'; verdict figure-8
-  FAILED: leader_completeness was violated
+  FAILED: Leader Completeness was violated
   [1]
 
 ## The example in Python passes a scenario of each kind (all)

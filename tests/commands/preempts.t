@@ -35,9 +35,9 @@ The key host.preempts, which lets a kit hold up threads that have no lock.
   $ raftsim build-go ../tests/nodes/go/sockets 2>&1 | without_build_notices
   $ scenario '"nodes": 5, "host": {"preempts": true}, "workload": {"clients": 0}, "disk": {"fsync": "100us"},
   >     "expect": {"progress_within": "never"}, "faults": [{"at": "0s", "expire_timer": [1, 2]}]' | sed 's/"1s"/"100ms"/' >two.json
-  $ verdicts() { raftsim run two.json --seeds 1..24 --failures found "$@" | pick -o '[a-z_]* was violated|^24 of 24' | sort -u; }
+  $ verdicts() { raftsim run two.json --seeds 1..24 --failures found "$@" | pick -o '[A-Z][A-Za-z -]* was violated|^24 of 24' | sort -u; }
   $ verdicts --node './raftsim-node rpc unlocked-vote' | sed -n 1p
-  (election_safety|one_vote_per_term) was violated (re)
+  (Election Safety|One Vote per Term) was violated (re)
   [1]
   $ for file in found/*.json; do raftsim replay $file --node './raftsim-node rpc unlocked-vote' --trace -; done |
   >     pick -o 'held up at raft.go:[0-9]*' | cut -d : -f 2 | sort -u | sed 's/$/p/' |
@@ -55,9 +55,9 @@ The key host.preempts, which lets a kit hold up threads that have no lock.
   $ raftsim build-go ../tests/nodes/lab -o lab 2>/dev/null
   $ scenario '"nodes": 3, "host": {"preempts": true}, "workload": {"rate": "50/s"}, "snapshots": {"every": 3},
   >     "faults": [{"at": "0s", "expire_timer": 1}, {"at": "0s", "isolate": 3, "for": "200ms"}]' | sed 's/"1s"/"500ms"/' >late.json
-  $ verdicts() { raftsim run late.json --seeds 1..8 "$@" | pick -o '[a-z_]* was violated|^8 of 8' | sort -u; }
+  $ verdicts() { raftsim run late.json --seeds 1..8 "$@" | pick -o '[A-Z][A-Za-z -]* was violated|^8 of 8' | sort -u; }
   $ verdicts --node './lab go-snapshot' --failures found
-  state_machine_safety was violated
+  State Machine Safety was violated
   [1]
   $ raftsim explain "$(ls found/*.json | sed -n 1p)" --node './lab go-snapshot' | unwrap | pick -o 'raftsim held a thread'
   raftsim held a thread

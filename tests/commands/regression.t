@@ -21,9 +21,9 @@ A shrunk scenario does not pass for nothing after a change to the jitter of a ti
   $ slow
   $ build bad "$old_acks" && shrink test/leads-again --runs 6000 >log
   $ survives_jitter "$old_acks"
-  FAILED: committed_on_quorum was violated
+  FAILED: Committed on a Quorum was violated
   1 of 1 scenario as expected
-  FAILED: committed_on_quorum was violated
+  FAILED: Committed on a Quorum was violated
   1 of 1 scenario as expected
 
 A fault whose event does not come is reported.
@@ -38,9 +38,9 @@ A fault whose event does not come is reported.
   $ truncates='s/if (!has_entry(raft, index, header.term))/if (1)/'
   $ build bad "$truncates" && shrink test/churn --runs 3000 >log
   $ survives_jitter "$truncates"
-  FAILED: committed_on_quorum was violated
+  FAILED: Committed on a Quorum was violated
   1 of 1 scenario as expected
-  FAILED: committed_on_quorum was violated
+  FAILED: Committed on a Quorum was violated
   1 of 1 scenario as expected
 
 ## A file that depends on random numbers says so, and so does a run that misses (all)

@@ -111,7 +111,7 @@ The leader crashes after the followers have got the entry.
   write x = lost not committed not checked
   read x "old" not checked
   The run ended early.
-  FAILED: leader_completeness was violated (raftsim's built-in Raft)
+  FAILED: Leader Completeness was violated (raftsim's built-in Raft)
   [1]
 
 ## A failure is saved and replayed with these keys

@@ -56,7 +56,7 @@ Two nemeses, each of which acts in any seed.
   The last steps before the failure:
   Repeat, with the same input: raftsim run - --seed 1
   Next, with the same input: raftsim explain - --seed 1
-  FAILED: progress was violated (raftsim's built-in Raft)
+  FAILED: Progress was violated (raftsim's built-in Raft)
   [1]
 
 ## A run that is stopped at a limit is undecided
@@ -131,8 +131,8 @@ is. On this kind of socket, each write is a message.
   0 of 3 runs as expected
   To reproduce the first failure with the same input: raftsim run - --seed 3
   [1]
-  $ violated --seeds 3..5 | pick -o 'seed 5: progress was violated in step '
-  seed 5: progress was violated in step
+  $ violated --seeds 3..5 | pick -o 'seed 5: Progress was violated in step '
+  seed 5: Progress was violated in step
   [1]
   $ good --seeds 3..5 --max-steps 10 | pick 'seed 4:'
   standard input, seed 4: undecided, stopped by --max-steps

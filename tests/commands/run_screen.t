@@ -43,6 +43,7 @@ Only the timeline of the script and the expectations may make a pass longer. The
       After that, node 1 became leader of term 2 without entry 26 of term 1, which
       node 1 had committed in term 1; the log of node 1 has no entry 26 (its log
       ends at 10).
+      Check: leader_completeness.new_leader_lacks_entry
   
     The nodes at 0.759 s
     node  role      term  vote  commit  last entry    members
@@ -52,7 +53,7 @@ Only the timeline of the script and the expectations may make a pass longer. The
   
   Repeat: raftsim run s.json --seed 1
   Next: raftsim explain s.json --seed 1
-  FAILED: leader_completeness was violated (raftsim's built-in Raft)
+  FAILED: Leader Completeness was violated (raftsim's built-in Raft)
   [1]
 
 ## Each expectation has a row, and a missed one names its line
@@ -145,11 +146,11 @@ Only the timeline of the script and the expectations may make a pass longer. The
 ## A failure of many nodes stays short
 
   $ scenario "$forget"', "nodes": 31' >s.json; fits 60 raftsim run s.json --failures saved
-  FAILED: leader_completeness was violated
+  FAILED: Leader Completeness was violated
   $ scenario '"nodes": 31, "expect": {"progress_within": "1us"}' >s.json; fits 80 raftsim run s.json
-  FAILED: progress was violated
+  FAILED: Progress was violated
   $ fits 60 raftsim run lease-beyond-drift --seed 2 --set expect=null
-  FAILED: linearizability was violated
+  FAILED: Linearizability was violated
   $ scenario '"nodes": 31' >s.json; fits 60 raftsim-unrepeatable run s.json --double-check 1
   FAILED: the run is not reproducible
   $ pick '^In the .* run' <out

@@ -26,17 +26,17 @@ The topic `size`: large values, many waiting requests and a long lag.
 
   $ verdict crowd with_state; verdict crowd with_state full_queue
   AS EXPECTED
-  FAILED: progress was violated
+  FAILED: Progress was violated
   [1]
   $ verdict crowd-without-restarts black_box full_queue
-  FAILED: progress was violated
+  FAILED: Progress was violated
   [1]
 
 ## A follower that is never sent what lies over a thousand entries back (all)
 
   $ verdict far-behind with_state; verdict far-behind with_state short_cache
   AS EXPECTED
-  FAILED: progress was violated
+  FAILED: Progress was violated
   [1]
 
 ## Clients stop after so many answers, and a run says if they got fewer
@@ -62,7 +62,7 @@ The topic `size`: large values, many waiting requests and a long lag.
 ## A leader that cannot send a large entry is not rescued by a later crash (all)
 
   $ verdict large-values with_state small_batch
-  FAILED: progress was violated
+  FAILED: Progress was violated
   [1]
 
 ## A Raft that cannot read a long record again (all)
@@ -73,7 +73,7 @@ The topic `size`: large values, many waiting requests and a long lag.
   AS EXPECTED
   $ sed -i 's/for line in self.file:/for line in iter(lambda: self.file.readline(65536), b""):/' threaded_raft.py
   $ large
-  FAILED: committed_on_quorum was violated
+  FAILED: Committed on a Quorum was violated
   [1]
 
 ## Glue that cuts large values gets none, and the verdict says so (all)

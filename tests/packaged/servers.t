@@ -28,7 +28,7 @@ if its server is neither there nor on the PATH.
   as expected
   $ sed 's/data-dir: data/&\\nunsafe-no-fsync: true/' ../tools/nodes/servers/etcd-server.json >unsafe.json
   $ lone_node unsafe.json
-  FAILED: progress was violated
+  FAILED: Progress was violated
   [1]
 
 ## A failure that ad35bfd0 saved replays with the etcd-server.json of that release

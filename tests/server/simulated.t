@@ -8,7 +8,7 @@ box. Its cluster forms by joining, and an entry of its log may hold several comm
   $ found() { # DEFECT SETTINGS SCENARIO
   >     [ -z "$(command -v "raftkv-$1")" ] && exit 80
   >     sed "s/raftkv serve/raftkv-$1 serve/" "$2" >defect.json
-  >     run "$3" defect.json --seeds 1..30 --until-failure --failures f | pick -o '[a-z_]* was violated' | uniq
+  >     run "$3" defect.json --seeds 1..30 --until-failure --failures f | pick -o '[A-Z][A-Za-z -]* was violated' | uniq
   > }
 
 ## It passes with its state
@@ -51,16 +51,16 @@ box. Its cluster forms by joining, and an entry of its log may hold several comm
 ## A reply before the sync is found
 
   $ found reply-before-sync box.json acknowledged-unsynced
-  linearizability was violated
+  Linearizability was violated
   [1]
   $ found reply-before-sync state.json acknowledged-unsynced
-  [a-z_]* was violated (re)
+  [A-Z][A-Za-z -]* was violated (re)
   [1]
 
 ## A stale read is found, and the saved failure knows its binary
 
   $ found stale-read box.json churn-reads
-  linearizability was violated
+  Linearizability was violated
   [1]
   $ cp box.json defect.json; raftsim replay f --node defect.json --search 0 | pick '^Note|^The one'
   Note: the binary has changed since f/churn-reads-*.json was saved. (glob)
@@ -69,7 +69,7 @@ box. Its cluster forms by joining, and an entry of its log may hold several comm
 ## Answers out of order are found
 
   $ found out-of-order box.json reads
-  linearizability was violated
+  Linearizability was violated
   [1]
   $ pick -o 'written by nobody' <f/reads-*.json | uniq
   written by nobody

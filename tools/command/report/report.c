@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/check/checks.h"
 #include "sim/coverage/relations.h"
 #include "sim/coverage/situations.h"
 #include "sim/expect/listing.h"
@@ -276,7 +277,7 @@ void report_problem(const struct report *report, char text[REPORT_PROBLEM_SIZE])
         snprintf(text, room, REPORT_TESTED_NOTHING);
     } else if (result->violated) {
         snprintf(text, room, "%s was violated in step %" PRIu64,
-                 sim_property_name(result->violation.property),
+                 sim_property_heading(result->violation.property),
                  result->violation.step);
     } else {
         snprintf(text, room, "%s: %s", failure_unmet(result)->pointer,
@@ -368,7 +369,7 @@ void report_print_verdict(const struct report *report, FILE *out)
         terminal_print(out, TERMINAL_GOOD, "AS EXPECTED");
         if (result->violated) {
             fprintf(out, ": %s was violated",
-                    sim_property_name(result->violation.property));
+                    sim_property_heading(result->violation.property));
         } else if (report_n_unchecked(report) > 0) {
             fprintf(out, "; %s not checked",
                     sim_count(report_n_unchecked(report), "expectation").text);
@@ -378,7 +379,7 @@ void report_print_verdict(const struct report *report, FILE *out)
         terminal_print(out, TERMINAL_BAD, "FAILED");
         if (result->violated) {
             fprintf(out, ": %s was violated",
-                    sim_property_name(result->violation.property));
+                    sim_property_heading(result->violation.property));
         } else if (result->rule != NULL) {
             fprintf(out, ": the rule %s was broken", result->rule);
         } else {

@@ -159,6 +159,7 @@ void report_print_failure(const struct report *report, FILE *out)
     } else if (result->violated) {
         print_headline(result, out);
         report_print_violation(report, out);
+        fprintf(out, "%*sCheck: %s\n", (int)INDENT, "", result->check);
         print_tables(report, out);
     }
     print_difference(out, report, terminal_width(out));

@@ -6,6 +6,8 @@
 #include <string.h>
 
 #include "sim/base/text.h"
+#include "sim/check/checker.h"
+#include "sim/check/checks.h"
 #include "sim/faults/asks.h"
 #include "sim/node/traits.h"
 #include "tools/command/cli/grid.h"
@@ -16,6 +18,17 @@
 #include "tools/command/report/field_rows.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/compare/compare.h"
+
+/* Returns the title of the property that has this identifier. */
+static const char *heading_of(const char *name)
+{
+    for (uint32_t i = 0; i < sim_property_count(); i++) {
+        if (strcmp(name, sim_property_name((enum sim_property)i)) == 0) {
+            return sim_property_heading((enum sim_property)i);
+        }
+    }
+    return name;
+}
 
 /* Returns a / b in the form "0.12", "4.56" or "1234". */
 static struct sim_phrase format_ratio(uint64_t a, uint64_t b)
@@ -98,7 +111,7 @@ static void add_worst_result(struct sim_text *text,
         }
         break;
     case COMPARE_VIOLATED:
-        sim_text_add(text, "violates %s", id->what);
+        sim_text_add(text, "violates %s", heading_of(id->what));
         break;
     case COMPARE_CONTRACT:
         sim_text_put(text, "breaks its contract");

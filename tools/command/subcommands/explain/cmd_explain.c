@@ -294,6 +294,22 @@ static bool has_miss_of_its_own(const struct sim_result *result)
     return false;
 }
 
+/* Ties the words above to what --allow takes, and JSON has. */
+static void print_identifiers(const struct sim_result *result,
+                              const struct sim_why_story *narrative, FILE *out)
+{
+    const char *rule = narrative->has_breach ? narrative->breach.rule : NULL;
+    if (result->violated || rule != NULL) {
+        print_heading("Identifiers", out);
+    }
+    if (result->violated) {
+        fprintf(out, "    Check: %s\n", result->check);
+    }
+    if (rule != NULL) {
+        fprintf(out, "    Rule: %s\n", rule);
+    }
+}
+
 static void print_narrative(const struct explanation *explanation,
                             const struct sim_why_story *narrative, FILE *out)
 {
@@ -332,6 +348,7 @@ static void print_narrative(const struct explanation *explanation,
     } else if (result->violated) {
         print_no_rule_broken(explanation, out);
     }
+    print_identifiers(result, narrative, out);
 }
 
 static void print_code_diagnosis(const struct explanation *explanation,
