@@ -1,5 +1,6 @@
 A build without modules keeps what go.mod says about the version of Go.
 
+  $ ! newer=$(command -v go-newer) || PATH=$(dirname "$(readlink "$newer")"):$PATH
   $ minor=$(go env GOVERSION 2>/dev/null | cut -d. -f2); [ "${minor:-0}" -ge 23 ] 2>/dev/null || exit 80
   $ export GOPATH=$PWD/libraries
   $ loop() { # FOLDER: a package that tells whether the turns of a loop share its variable
