@@ -177,11 +177,11 @@ No rule covers the next two failures, but the violated check names an act of one
 ## An old acknowledgement is also found in a leader that ignores an index beyond its log (all)
 
   $ bounded='s/if (reply->ok) {/if (reply->ok \&\& reply->log_index <= raft->last_index) {/'
-  $ verdict() { build my_*.c && raftsim run test/leads-again --portable --node ./my.so | pick -o '^(AS EXPECTED|FAILED: [a-z_]*)'; }
+  $ verdict() { build my_*.c && raftsim run test/leads-again --portable --node ./my.so | pick -o '^(AS EXPECTED|FAILED: [^(]* was violated)'; }
   $ example "/^static void on_appended/,/^}/$bounded" && verdict
   AS EXPECTED
   $ sed -i 's/role != LEADER || reply->term != raft->term/role != LEADER/' my_raft.c && verdict
-  FAILED: committed_on_quorum
+  FAILED: Committed on a Quorum was violated
   [1]
 
 ## An acknowledgement that a leader keeps from its earlier term is named too (all)

@@ -409,8 +409,8 @@ Here, the attack that does the harm continues a run, and so is not a shipped sce
   $ check old/my.so --baseline b.json --update-baseline >out 2>&1
   $ check new/my.so -j 1 --baseline b.json --stop-after 1 --json r.json >out; rm -r raftsim-failures
   $ show r.json "*(f['repeat'] for f in r['findings'] if f['repeat'].startswith('printf'))" >repeat
-  $ sh repeat | pick -o '^FAILED: [a-z_]*'
-  FAILED: committed_on_quorum
+  $ sh repeat | pick -o '^FAILED: [^(]* was violated'
+  FAILED: Committed on a Quorum was violated
   [1]
 
 ## Two checkouts of a Raft in Python are compared (all)

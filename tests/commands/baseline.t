@@ -107,8 +107,8 @@ Without a baseline, the run ends at the breach, unless it is told to go on.
 
   $ vote_check=durable_before_acknowledged.vote_not_durable
   $ toy "$unsaved"; echo '{"nodes": 3}' >calm.json
-  $ raftsim run calm.json --node ./toy.so | pick -o '^FAILED: [a-z_]*'
-  FAILED: durable_before_acknowledged
+  $ raftsim run calm.json --node ./toy.so | pick -o '^FAILED: [^(]* was violated'
+  FAILED: Durable before Acknowledged was violated
   [1]
   $ raftsim run calm.json --node ./toy.so --continue-after $vote_check | pick -o '[0-9] violated|.*went on'
   1 violated

@@ -34,8 +34,8 @@ A file with "compose" is another scenario for each seed.
   Guilty step
   $ raftsim shrink test/composed --seed 9 --portable $node --runs 2000 --json -o small.json 2>/dev/null | members smaller
   "smaller":true
-  $ raftsim run small.json $node -q | pick -o '^FAILED: [a-z_]*'
-  FAILED: exactly_once
+  $ raftsim run small.json $node -q | pick -o '^FAILED: [^(]* was violated'
+  FAILED: Exactly Once was violated
   [1]
 
 ## --set changes each composed scenario, and other keys in the file are refused
@@ -130,8 +130,8 @@ That prelude is over after a second. These are its first seeds in which a client
 ## A lease that is measured by the time of day gives a stale read (all)
 
   $ slow; leasing='--node ../tests/python/leasing.py'
-  $ DEFECT=lease_by_time_of_day raftsim run test/composed --portable --seed 11 $leasing -q 2>/dev/null | pick -o '^FAILED: [a-z]*'
-  FAILED: linearizability
+  $ DEFECT=lease_by_time_of_day raftsim run test/composed --portable --seed 11 $leasing -q 2>/dev/null | pick -o '^FAILED: [^(]* was violated'
+  FAILED: Linearizability was violated
   [1]
   $ raftsim run test/composed --portable --seed 11 $leasing -q >/dev/null 2>&1
 

@@ -68,11 +68,11 @@ A black box shows nothing but the results of its service. complete.py is one wit
 
   $ run power.json never-syncs >out
   [1]
-  $ says 'An acknowledged write was lost|Nodes 1, 2, 3 crashed|no later read returned|FAILED: [a-z]+|[Ss]tale|--trace' <out
+  $ says 'An acknowledged write was lost|Nodes 1, 2, 3 crashed|no later read returned|FAILED: [^(]* was violated|[Ss]tale|--trace' <out
   An acknowledged write was lost
   Nodes 1, 2, 3 crashed
   no later read returned
-  FAILED: linearizability
+  FAILED: Linearizability was violated
   $ raftsim explain power.json --node "$box never-syncs" >story
   $ says 'answers the read of client [0-9]+ with no value|A write that is answered with OK has to last' <story
   answers the read of client 3 with no value

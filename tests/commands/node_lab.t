@@ -139,7 +139,7 @@ Node 2 takes a snapshot up to the no-op of its term, and starts from it.
   >     {"at": "0s", "expire_timer": 1}, {"at": "20ms", "propose": {"to": 1, "key": "k0"}},
   >     {"at": "150ms", "isolate": 1, "for": "30ms"}, {"at": "150ms", "expire_timer": 2}, {"at": "200ms", "compact": 2},
   >     {"at": "250ms", "crash": 2, "for": "10ms"}, {"at": "600ms", "propose": {"to": "leader", "key": "k0"}}]' >covers.json
-  $ verdict() { raftsim run "$1" --details --rules --node "$2" 2>/dev/null | pick -o '^(Remark: [a-z ]*|AS EXPECTED|FAILED: [a-z_ ]*[a-z])'; }
+  $ verdict() { raftsim run "$1" --details --rules --node "$2" 2>/dev/null | pick -o '^(Remark: [a-z ]*|AS EXPECTED|FAILED: [A-Za-z_ ]*[a-z])'; }
   $ verdict covers.json src
   Remark: cannot tell which field holds the commit index
   Remark: these fields were recognised only by their values

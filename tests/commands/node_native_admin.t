@@ -21,8 +21,8 @@ A black box of the native kit gets requests for snapshots, transfers and changes
 ## A snapshot that loses writes fails, and a correct one passes (all)
 
   $ script 3 1s '{"at": "700ms", "compact": "all"}, {"at": "701ms", "crash": "all", "for": "1ms"}'
-  $ defect=empty_snapshot settings "$snapshot"; run --set workload.keys=100 --set faults.2.at=720ms | pick -o '^FAILED: [a-z_]*'
-  FAILED: linearizability
+  $ defect=empty_snapshot settings "$snapshot"; run --set workload.keys=100 --set faults.2.at=720ms | pick -o '^FAILED: [^(]* was violated'
+  FAILED: Linearizability was violated
   [1]
   $ settings "$snapshot"; run --set workload.keys=100 --set faults.2.at=720ms | pick -o '^AS EXPECTED'
   AS EXPECTED
@@ -102,8 +102,8 @@ The server refuses a number of two digits.
 ## A server that counts the votes of removed nodes fails (all)
 
   $ script 4 2s '{"at": "500ms", "remove": 3}, {"after": "0s", "remove": 4}, {"after": "200ms", "partition": [[1, 3], [2, 4]]}'
-  $ defect=removed_vote settings "$members"; run | pick -o '^FAILED: [a-z_]*'
-  FAILED: linearizability
+  $ defect=removed_vote settings "$members"; run | pick -o '^FAILED: [^(]* was violated'
+  FAILED: Linearizability was violated
   [1]
   $ settings "$members"; run | pick -o '^AS EXPECTED'
   AS EXPECTED

@@ -95,10 +95,10 @@ Node 1 claims term 1 and syncs for 50 ms. Node 3 then claims term 2, and node 2 
   >   settings "$line"; sed -i "s/server {node} {nodes}/claims {node} $2/" mine.json
   >   scenario '"workload": {"clients": 0}, "expect": {"progress_within": "never"}, "disk": {"fsync": "50ms"},
   >     "faults": [{"at": "'$1'", "crash": 1}]' >crash.json
-  >   run crash.json | pick -o '^AS EXPECTED|^FAILED: [a-z_]*'
+  >   run crash.json | pick -o '^AS EXPECTED|^FAILED: [^(]* was violated'
   > }
   $ crashed 250ms
-  FAILED: election_safety
+  FAILED: Election Safety was violated
   [1]
   $ crashed 120ms
   AS EXPECTED

@@ -34,7 +34,7 @@ Client programs under the native kit. tests/nodes/native/client.c says what each
 
 ## Its exit code is a finding, in its own words (all)
 
-  $ alone "$(program check)" "$stale"; run calm.json | pick -o '^Client program 1: .*|^FAILED: [a-z_ ]*'
+  $ alone "$(program check)" "$stale"; run calm.json | pick -o '^Client program 1: .*|^FAILED: [^(]* was violated'
   Client program 1: the key own11 is missing
   FAILED: Client Programs' Checks was violated
   [1]
@@ -219,18 +219,18 @@ A single run gets a remark, and the program's checks are not said to hold.
 
   $ for kind in "check|$success" "flush|$history"; do
   >   alone "$(program "${kind%|*}" '' "${kind#*|}")"; verdict crash.json | grep -v Linear
-  >   refusing tired; run calm.json --set expect.progress_within=4s | unwrap | pick -o 'the client programs could not write|FAILED: progress'
+  >   refusing tired; run calm.json --set expect.progress_within=4s | unwrap | pick -o 'the client programs could not write|FAILED: Progress was violated'
   > done
   holds Progress 1 wait for progress
   holds Client Programs' Checks 1 exit of a program
   AS EXPECTED
   the client programs could not write
-  FAILED: progress
+  FAILED: Progress was violated
   holds Progress 1 wait for progress
   holds Client Programs' Checks 1 exit of a program
   AS EXPECTED
   the client programs could not write
-  FAILED: progress
+  FAILED: Progress was violated
   [1]
 
 The server is not blamed if a program has stopped asking, or if its output waits in a buffer.

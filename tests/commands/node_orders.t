@@ -46,9 +46,9 @@ each order without a program; here real threads make them.
 ## A snapshot that keeps the term of the one before it is found (all)
 
   $ sed -i 's/self.term_at(self.commit))/self.log.base_term)/' any_order.py
-  $ raftsim run busy.json --node ./any_order.py 2>&1 | unwrap | pick -o 'with the term 0|FAILED: [a-z_]*'
+  $ raftsim run busy.json --node ./any_order.py 2>&1 | unwrap | pick -o 'with the term 0|FAILED: [^(]* was violated'
   with the term 0
-  FAILED: snapshot_of_committed
+  FAILED: Snapshot of Committed Entries was violated
   [1]
 
 ## A second vote is seen while an unrelated thread holds a lock (all)
@@ -78,20 +78,20 @@ each order without a program; here real threads make them.
   $ scenario '"nodes": 3, "workload": {"clients": 0}, "expect": {"progress_within": "never"}' >script.json
   $ half() {
   >   raftsim run script.json --node "python3 -S ../tests/commands/half_changes.py $*" 2>&1 | unnamed |
-  >     pick -o '^(AS EXPECTED|FAILED: [a-z_]*)' | head -n 1
+  >     pick -o '^(AS EXPECTED|FAILED: [^(]* was violated)' | head -n 1
   > }
   $ for case in commit applies-old old-request snapshot role; do echo "$case: $(half $case); $(half $case at-rest)"; done
-  commit: AS EXPECTED; FAILED: state_machine_safety
-  applies-old: AS EXPECTED; FAILED: committed_on_quorum
-  old-request: AS EXPECTED; FAILED: committed_on_quorum
-  snapshot: AS EXPECTED; FAILED: snapshot_of_committed
-  role: AS EXPECTED; FAILED: election_safety
+  commit: AS EXPECTED; FAILED: State Machine Safety was violated
+  applies-old: AS EXPECTED; FAILED: Committed on a Quorum was violated
+  old-request: AS EXPECTED; FAILED: Committed on a Quorum was violated
+  snapshot: AS EXPECTED; FAILED: Snapshot of Committed Entries was violated
+  role: AS EXPECTED; FAILED: Election Safety was violated
 
 Half of a change counts as soon as the node acts on it.
 
   $ half applies-stale; half leads-on
-  FAILED: state_machine_safety
-  FAILED: election_safety
+  FAILED: State Machine Safety was violated
+  FAILED: Election Safety was violated
   [1]
 
 A vote is not judged by a log from which the node has already deleted entries.

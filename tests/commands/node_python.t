@@ -76,7 +76,7 @@ class is tested without a cluster, in tests/kits/python.
 ## A missing fsync and a race are found (all)
 
   $ finds no_fsync unsynced
-  FAILED: Committed on a Quorum was violated (--node ../tests/python/threaded.py)
+  FAILED: Committed on a Quorum was violated (--node *threaded.py) (glob)
   [1]
   $ coups=$(for n in {0..15}; do echo "{\"at\": \"$((60 * n))ms\", \"expire_timer\": $((n % 3 + 1))}"; done)
   $ scenario '"workload": {"clients": 6, "sessions": false, "timeout": "50ms"},

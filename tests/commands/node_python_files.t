@@ -55,7 +55,7 @@ second one after each crash. `$early` runs before the lives, `$setup` in the fir
   $ verdict() {
   >   for seed in ${seeds:-1 2 3}; do
   >     STORAGE=$1 raftsim run "$2" --portable --seed $seed --node 'python3 .stored.py' >.out 2>&1 ||
-  >       { echo "$1: $(sed -n 's/^FAILED: \(.*\) (--node.*/\1/p' .out)" | sed 's/[a-z_]* was/a property was/'; return; }
+  >       { echo "$1: $(sed -n 's/^FAILED: \(.*\) (--node.*/\1/p' .out)" | sed 's/: .* was violated/: a property was violated/'; return; }
   >   done
   >   echo "$1 passes"
   > }

@@ -307,7 +307,7 @@ Node 2 is silent from 1 s to 10 s of the nodes' clocks.
   $ run test/crashes test/partitions test/unsynced --rules --double-check 1
   3 of 3 scenarios as expected
   $ DEFECT=no_fsync run test/unsynced
-  FAILED: (durable_before_acknowledged|committed_on_quorum) was violated (re)
+  FAILED: (Durable before Acknowledged|Committed on a Quorum) was violated (re)
   [1]
 
 ## A node for Maelstrom runs behind a file that carries its messages (all)

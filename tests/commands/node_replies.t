@@ -139,7 +139,7 @@ So is one whose end is not recognised.
   $ native "$lines"; raftsim run script.json --node mine.json | pick '^FAILED'
   FAILED: Linearizability was violated (--node mine.json)
   [1]
-  $ script odd; odd='busy\n' native "$lines"; raftsim run script.json --node mine.json | unwrap | pick -o 'The last read[^)]*\)|FAILED: [a-z ]*'
+  $ script odd; odd='busy\n' native "$lines"; raftsim run script.json --node mine.json | unwrap | pick -o 'The last read[^)]*\)|FAILED: [^(]* was violated'
   The last read failed at node 1 with "the server answered: busy" (/client/read: "ok" is 'is *', and "missing" is 'none')
   FAILED: Progress was violated
   [1]

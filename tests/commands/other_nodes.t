@@ -139,8 +139,8 @@ It is still accused if it counts too few replicas, or those of an older term's e
   >   sed "$defect" ../tests/nodes/tick_raft.c >toy.c
   >   cc -shared -fPIC -I../tests/.. -I../tests/nodes ../tests/nodes/tick_node.c toy.c -o toy.so
   >   raftsim run test/figure-8 test/replication --seeds 1..30 --until-failure --portable --rules --node ./toy.so |
-  >     pick -o 'majority_commits|own_term_commits|committed_on_quorum was' | sed -n 1p
+  >     pick -o 'majority_commits|own_term_commits|Committed on a Quorum was' | sed -n 1p
   > done
-  committed_on_quorum was
+  Committed on a Quorum was
   own_term_commits
   [1]

@@ -199,8 +199,8 @@ A Raft that does not recover for another reason fails too. Here, no server votes
 ## The kit for Python does the same (all)
 
   $ cp ../tests/python/*.py . && sed -i 's/^        return self.raft.change/        if self.raft.role != "leader": self.raft.term = 0\n&/' changing.py
-  $ raftsim run test/quiet-requests --portable --node changing.py 2>&1 | pick -o '^FAILED: [a-z_]*'
-  FAILED: monotonic_term
+  $ raftsim run test/quiet-requests --portable --node changing.py 2>&1 | pick -o '^FAILED: [^(]* was violated'
+  FAILED: Monotonic Term was violated
   [1]
   $ sed -i 's/, "requests_at_any_node"//' changing.py
   $ raftsim run test/quiet-requests --portable --node changing.py --details | unwrap | pick -o 'did not reach the code|AS EXPECTED'

@@ -14,7 +14,7 @@ In lost.json, the first requests of all nodes are lost. `rate` gives the saved f
 
   $ scenario '"nodes": 3, "expect": {"progress_within": "3s"},
   >   "faults": [{"at": "0s", "partition": [[1], [2], [3]], "for": "400ms"}]' >lost.json
-  $ save() { raftsim run lost.json --portable --node ./stalls.so --failures f | pick -o '^FAILED: progress'; }
+  $ save() { raftsim run lost.json --portable --node ./stalls.so --failures f | pick -o '^FAILED: Progress was violated'; }
   $ rate() { sed -i "1a \"rate\": {\"runs\": $1, \"failed\": $2, \"steps\": \"0\", \"timeouts_us\": ${3:-0}, \"nemeses\": \"0\"}," f/*.json; }
 
 ## A frequent stall gets its rate even from a short test, and is then fixed (all)
@@ -36,7 +36,7 @@ The example declares no timeouts, so `test` measures them for the rate.
   [1]
   $ timeouts=$(sed -n 's/.*"rate".*"timeouts_us": \([0-9]*\).*/\1/p' tested/*.json)
   $ save; rate 5 5 "$timeouts"
-  FAILED: progress
+  FAILED: Progress was violated
   $ answer f --node ./mended.so
   FIXED: its scenario no longer fails
 
@@ -52,8 +52,8 @@ It makes no difference if the scenario scripts the first election, so that the r
   $ scenario '"nodes": 3, "expect": {"progress_within": "3s"}, "faults": [{"at": "0s", "expire_timer": 1},
   >   {"at": "100ms", "partition": [[1], [2], [3]], "for": "400ms"}, {"at": "100ms", "restart": 1}]' >scripted.json
   $ mkdir kept && mv f kept
-  $ raftsim run scripted.json --portable --node ./stalls.so --failures f | pick -o '^FAILED: progress'; rate 5 5 "$timeouts"
-  FAILED: progress
+  $ raftsim run scripted.json --portable --node ./stalls.so --failures f | pick -o '^FAILED: Progress was violated'; rate 5 5 "$timeouts"
+  FAILED: Progress was violated
   $ answer f --node ./slower.so --search 20
   UNDECIDED: the run took another way
   but with other timeouts
@@ -80,7 +80,7 @@ Shorter ones are no fix either.
 ## A stall that was rare, or has no rate, is not fixed (all)
 
   $ save
-  FAILED: progress
+  FAILED: Progress was violated
   [1]
   $ answer f --node ./mended.so --search 20
   UNDECIDED: the run took another way

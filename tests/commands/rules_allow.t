@@ -69,7 +69,7 @@ This leader checks its quorum once in its longest election timeout, which is twi
   >     if (!raft->heard) { raft->role = FOLLOWER; raft->leader = 0; reset_election_timer(raft); }\
   >     raft->waited_us = raft->heard = 0;\
   >   }'
-  $ failed() { raftsim sweep isolated.json --seeds 1..20 -j 1 --node ./my.so 2>&1 | pick -o '^PASSED|settings_obeyed[.a-z_]*' | uniq; }
+  $ failed() { raftsim sweep isolated.json --seeds 1..20 -j 1 --node ./my.so 2>&1 | pick -o '^PASSED|Settings Obeyed' | uniq; }
   $ change "$checks"; failed
   PASSED
 
@@ -78,7 +78,7 @@ A library may also have timeouts of its own. It still has to step down.
   $ change "$checks" 's/node->options.election_timeout_min_us/400000/; s/>= 2 \* raft/>= raft/'; failed
   PASSED
   $ change "$checks" 's/!raft->heard/false/'; failed
-  settings_obeyed
+  Settings Obeyed
   [1]
 
 ## A follower heeds its leader for an election timeout of its own (all)

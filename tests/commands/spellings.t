@@ -37,8 +37,8 @@ Other spellings in scenarios, and the advice for what is still refused.
   STILL FAILING
   [1]
   $ raftsim shrink a.json --seed 10 --time 10m -j 1 -o small.json &>/dev/null
-  $ raftsim run small.json | pick -o '^FAILED: [a-z_]*'
-  FAILED: leader_completeness
+  $ raftsim run small.json | pick -o '^FAILED: [^(]* was violated'
+  FAILED: Leader Completeness was violated
   [1]
 
 ## Errors and remarks are where the file has them

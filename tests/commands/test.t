@@ -344,17 +344,17 @@ This one counts entries of older terms too. Long before, it clears its vote once
 ## So is a read that only one follower confirms, which is enough among three nodes (all)
 
   $ slow; sed 's/sure = self.majority(self.acked, self.round)/sure = max(self.acked.values(), default=0)/' ../tests/nodes/complete.py >one.py
-  $ read_on() { raftsim run test/attacks/$1 --portable --node "$python $2" | pick -o '^(FAILED: [a-z]*|AS EXPECTED)'; }
+  $ read_on() { raftsim run test/attacks/$1 --portable --node "$python $2" | pick -o '^(FAILED: [^(]* was violated|AS EXPECTED)'; }
   $ read_on stale-read one.py; read_on stale-read-on-five one.py; read_on stale-read-on-five ../tests/nodes/complete.py
   AS EXPECTED
-  FAILED: linearizability
+  FAILED: Linearizability was violated
   AS EXPECTED
 
 This follower confirms a round of an older term, which a leader that has restarted takes for a new one.
 
   $ sed 's/m\["round"\] if m\["term"\] == self.term else 0/m["round"]/' ../tests/nodes/complete.py >echoes.py
   $ read_on stale-read-after-restart echoes.py; read_on stale-read-after-restart ../tests/nodes/complete.py
-  FAILED: linearizability
+  FAILED: Linearizability was violated
   AS EXPECTED
 
 ## The floor has a leader that is elected again (all)

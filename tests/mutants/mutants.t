@@ -132,8 +132,8 @@ what it misses there.
 
 The mutant waits for a large message without end, and the library for a short time.
 
-  $ raftsim-large-never-overdue run swarm-load --seed 1 --failures f | pick -o '^FAILED: progress'
-  FAILED: progress
+  $ raftsim-large-never-overdue run swarm-load --seed 1 --failures f | pick -o '^FAILED: Progress was violated'
+  FAILED: Progress was violated
   [1]
   $ pick -o '"rule": "sends_what_is_missing"' <f/*.json
   "rule": "sends_what_is_missing"

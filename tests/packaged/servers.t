@@ -17,7 +17,7 @@ if its server is neither there nor on the PATH.
   >   needs etcd; needs go; [ -d /usr/share/gocode/src/go.etcd.io/etcd/clientv3 ] || exit 80
   >   go_client build -o bin/etcd-client ../tools/nodes/servers/etcd-client; PATH=$PWD/bin:$PATH
   > }
-  $ lone_node() { raftsim run test/acknowledged-unsynced --seed 2 --portable -q --set expect.progress_within=5s --node "$1" | pick -o 'as expected|^FAILED: [a-z ]*'; }
+  $ lone_node() { raftsim run test/acknowledged-unsynced --seed 2 --portable -q --set expect.progress_within=5s --node "$1" | pick -o 'as expected|^FAILED: [^(]* was violated'; }
 
 ## etcd repeats its run, and survives a power failure only if it syncs its log
 
