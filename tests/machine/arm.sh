@@ -2,11 +2,11 @@
 # Builds raftsim for 64-bit Arm, and runs the golden runs and the README's examples
 # under emulation. It needs the purpose `arm` of tools/dependencies.txt.
 #
-# usage: arm.sh --prepare && arm.sh
+# usage: arm.sh --probe && arm.sh --prepare && arm.sh
 #
-# --prepare unpacks the emulator and Arm's libraries into the build folder, and fails if
-# this machine cannot have them. An installed emulator would register itself for the whole
-# machine. Here it is registered in a private namespace, which needs Linux 6.7 or later.
+# --prepare unpacks the emulator and Arm's libraries into the build folder. An installed
+# emulator would register itself for the whole machine. Here it is registered in a private
+# namespace, which needs Linux 6.7 or later, and --probe fails if there can be none.
 set -eu
 cd "$(dirname "$0")/../.."
 folder=$PWD/build-test/arm
@@ -83,8 +83,8 @@ check_examples() {
     sed '/^UNSAFE: /,/^Repeat: /{//!d}; /^UNSAFE: /a\
 ...\
     No line is named, because raftsim can trace a step only on x86-64.\
-...' README.md >"$folder/README.md"
-    tests/docs/check_readme.py "$build/tools/raftsim" "$folder/README.md"
+...' README.md >"$folder/examples.txt"
+    tests/docs/check_readme.py "$build/tools/raftsim" "$folder/examples.txt"
 }
 
 in_namespace() { # COMMAND...
@@ -92,8 +92,11 @@ in_namespace() { # COMMAND...
 }
 
 case ${1-} in
---prepare)
+--probe)
     in_namespace mount -t binfmt_misc none /proc/sys/fs/binfmt_misc
+    exit
+    ;;
+--prepare)
     tests/packaged/unpack "$folder/qemu" qemu-user-static
     [ -d "$root" ] || unpack_for_arm libcjson-dev libcriterion-dev zlib1g-dev
     exit
@@ -109,6 +112,7 @@ register_emulator
 [ -f "$build/build.ninja" ] || configure_for_arm
 ninja -C "$build" tools/raftsim tests/golden/test_golden
 readelf --file-header "$build/tools/raftsim" | grep AArch64
-meson test -C "$build" --no-rebuild --print-errorlogs golden
+meson test -C "$build" --no-rebuild --setup quick --print-errorlogs golden
+tests/support/totals.py "$build/meson-logs/testlog-quick.json"
 use_cross_compiler
 check_examples
