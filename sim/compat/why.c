@@ -7,6 +7,7 @@
 #include "sim/base/text.h"
 #include "sim/check/checks.h"
 #include "sim/explain/explanation.h"
+#include "sim/explain/why.h"
 #include "sim/node/node_type.h"
 #include "sim/record/recorder.h"
 
