@@ -24,6 +24,9 @@ enum sim_check {
     SIM_CHECK_COUNT
 };
 
+/* Finds the property that has this identifier; returns whether there is one. */
+bool sim_property_named(const char *name, enum sim_property *property);
+
 /* Returns the name for people, such as "Election Safety". */
 const char *sim_property_heading(enum sim_property property);
 

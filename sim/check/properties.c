@@ -2,6 +2,7 @@
  * one cannot be checked for a type of node (a Raft implementation), and the
  * checks to run after a step. */
 #include <assert.h>
+#include <string.h>
 
 #include "sim/check/internal.h"
 
@@ -258,6 +259,17 @@ const char *sim_property_name(enum sim_property property)
 {
     assert((unsigned)property < N_PROPERTIES);
     return properties[property].name;
+}
+
+bool sim_property_named(const char *name, enum sim_property *property)
+{
+    for (uint32_t i = 0; i < N_PROPERTIES; i++) {
+        if (strcmp(name, properties[i].name) == 0) {
+            *property = (enum sim_property)i;
+            return true;
+        }
+    }
+    return false;
 }
 
 const char *sim_property_title(enum sim_property property)

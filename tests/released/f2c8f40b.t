@@ -30,6 +30,13 @@ baseline of format 3 of the adapter that release 1.2.0 has stored.
   end:same same_hash:true
   [3]
 
+## JSON still calls a violated property by its identifier
+
+  $ echo '{"nodes": 3, "network": {"drop": "20%"}, "faults": [{"at": "1s", "crash": ["leader", "a follower"], "lost_writes": "10ms", "for": "1s"}]}' >s.json
+  $ raftsim run s.json --seed 10 --json | grep -Eo '"(problem|text)":"[A-Za-z_ ]* was violated in step'
+  "problem":"leader_completeness was violated in step
+  "text":"leader_completeness was violated in step
+
 ## With today's headers, the adapter makes the runs that it made in the release (all)
 
   $ adapter ''; hashes | diff hashes.txt -

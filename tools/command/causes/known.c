@@ -280,13 +280,13 @@ struct strvec known_notes(const struct findings *findings)
             add_once(&new_rules, finding->new_rules.items[k]);
         }
         if (finding_is_known(finding) && finding->example.run.is_survived) {
-            add_once(&survived, finding->id.what);
+            add_once(&survived, failure_titled(finding->id.what).text);
         }
         if (finding_is_known(finding) && finding->result == TEST_UNSAFE &&
             identity_is_ambiguous(&finding->identity) &&
             !finding->other.is_alike &&
             finding->example.run.examined.comparison != COMPARISON_IDENTICAL) {
-            add_once(&untraced, finding->id.what);
+            add_once(&untraced, failure_titled(finding->id.what).text);
         }
         has_other_stall |=
             finding->standing == STANDING_OLD &&

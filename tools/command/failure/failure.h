@@ -200,4 +200,13 @@ const char *failure_unshrinkable(const struct failure *failure,
  * into `text`, which has FAILURE_TEXT_SIZE bytes, and returns it. */
 const char *failure_print(const struct failure *failure, char *text);
 
+struct failure_words {
+    char text[640];
+};
+
+/* Files and JSON call a property by its identifier, and screens by its title.
+ * Returns a failure's `what` or its problem as a screen shows it: "Election
+ * Safety was violated in step 812". Other failures keep their words. */
+struct failure_words failure_titled(const char *words);
+
 #endif

@@ -214,6 +214,21 @@ const char *failure_print(const struct failure *failure, char *text)
     return text;
 }
 
+struct failure_words failure_titled(const char *words)
+{
+    struct failure_words titled;
+    struct sim_text text = sim_text_in(titled.text, sizeof titled.text);
+    size_t size = strcspn(words, " ");
+    enum sim_property property;
+    if (sim_property_named(sim_phrase("%.*s", (int)size, words).text,
+                           &property)) {
+        sim_text_put(&text, sim_property_heading(property));
+        words += size;
+    }
+    sim_text_put(&text, words);
+    return titled;
+}
+
 /* --- reading -------------------------------------------------------------- */
 
 static enum failure_type type_named(const char *what)

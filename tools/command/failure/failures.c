@@ -5,7 +5,6 @@
 #include <stdint.h>
 
 #include "sim/base/text.h"
-#include "sim/check/checks.h"
 #include "sim/simulation.h"
 #include "tools/command/cli/json_tree.h"
 
@@ -56,8 +55,7 @@ static void add_end(struct failures *failures, const struct sim_result *result,
     failure_of(&id, result, false);
     struct sim_text text = add_item(failures, &id, allow);
     if (id.type == FAILURE_VIOLATION) {
-        sim_text_add(&text, "%s was violated in step %" PRIu64,
-                     sim_property_heading(result->violation.property),
+        sim_text_add(&text, "%s was violated in step %" PRIu64, id.what,
                      result->violation.step);
     } else if (id.type == FAILURE_CONTRACT) {
         sim_text_add(&text, "%s%s",

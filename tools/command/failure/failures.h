@@ -25,7 +25,7 @@
 
 struct failure_item {
     struct failure id;
-    char text[FAILURES_TEXT_SIZE]; /* "Election Safety was violated in ..." */
+    char text[FAILURES_TEXT_SIZE]; /* "election_safety was violated in ..." */
     bool is_allowed;               /* --allow waives it. */
 };
 

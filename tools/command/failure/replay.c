@@ -91,11 +91,9 @@ static bool is_check_off(const struct failure *failure,
         sim_check_named(failure->check) == SIM_CHECK_PRINTED_HISTORY) {
         return !sim_traits_of(type).has_testers;
     }
-    for (uint32_t i = 0; i < sim_property_count(); i++) {
-        if (strcmp(failure->what, sim_property_name((enum sim_property)i)) ==
-            0) {
-            return sim_property_hidden((enum sim_property)i, type) != NULL;
-        }
+    enum sim_property property;
+    if (sim_property_named(failure->what, &property)) {
+        return sim_property_hidden(property, type) != NULL;
     }
     return failure->rule[0] != '\0' &&
            !root_cause_is_checked(failure->rule, type, result);

@@ -5,6 +5,7 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/github.h"
 #include "tools/command/cli/input.h"
+#include "tools/command/failure/failure.h"
 #include "tools/command/process/child.h"
 
 static size_t size_of(size_t capacity)
@@ -28,7 +29,8 @@ void failure_list_add(struct failure_list *list, const char *path,
         struct failure_list_entry *failure = &list->entries[list->count++];
         failure->path = path;
         snprintf(failure->title, sizeof failure->title, "%s", title);
-        snprintf(failure->problem, sizeof failure->problem, "%s", problem);
+        snprintf(failure->problem, sizeof failure->problem, "%s",
+                 failure_titled(problem).text);
         snprintf(failure->command, sizeof failure->command, "%s", command);
     }
 }

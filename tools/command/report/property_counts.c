@@ -54,13 +54,8 @@ struct property_counts property_counts_read(const cJSON *object)
 {
     struct property_counts counts = {.listed = 0};
     JSON_FOR_EACH (item, json_member(object, "properties")) {
-        const char *name = json_text_or_empty(item, "name");
-        uint32_t i = 0;
-        while (i < sim_property_count() &&
-               strcmp(name, sim_property_name((enum sim_property)i)) != 0) {
-            i++;
-        }
-        if (i < sim_property_count()) {
+        enum sim_property i;
+        if (sim_property_named(json_text_or_empty(item, "name"), &i)) {
             json_number(json_member(item, "evaluated"), &counts.evaluated[i]);
             json_number(json_member(item, "compared"), &counts.compared[i]);
             counts.listed |= property_bit(i);

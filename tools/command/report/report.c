@@ -277,7 +277,7 @@ void report_problem(const struct report *report, char text[REPORT_PROBLEM_SIZE])
         snprintf(text, room, REPORT_TESTED_NOTHING);
     } else if (result->violated) {
         snprintf(text, room, "%s was violated in step %" PRIu64,
-                 sim_property_heading(result->violation.property),
+                 sim_property_name(result->violation.property),
                  result->violation.step);
     } else {
         snprintf(text, room, "%s: %s", failure_unmet(result)->pointer,
@@ -295,7 +295,7 @@ void report_print_short(const struct report *report, FILE *out)
     char text[REPORT_PROBLEM_SIZE];
     report_problem(report, text);
     fprintf(out, "%s, seed %" PRIu64 ": %s\n", input_name(report->path),
-            report->outcome->result.seed, text);
+            report->outcome->result.seed, failure_titled(text).text);
 }
 
 static void print_misses(const struct report *report, FILE *out)

@@ -129,7 +129,7 @@ struct death_report {
 void report_print_death_json(const struct death_report *report, FILE *out);
 
 /* Writes one line on what is wrong with a run that is not as expected:
- * "Election Safety was violated in step 812". */
+ * "election_safety was violated in step 812". */
 void report_problem(const struct report *report,
                     char text[REPORT_PROBLEM_SIZE]);
 

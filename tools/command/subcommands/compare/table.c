@@ -6,8 +6,6 @@
 #include <string.h>
 
 #include "sim/base/text.h"
-#include "sim/check/checker.h"
-#include "sim/check/checks.h"
 #include "sim/faults/asks.h"
 #include "sim/node/traits.h"
 #include "tools/command/cli/grid.h"
@@ -18,17 +16,6 @@
 #include "tools/command/report/field_rows.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/compare/compare.h"
-
-/* Returns the title of the property that has this identifier. */
-static const char *heading_of(const char *name)
-{
-    for (uint32_t i = 0; i < sim_property_count(); i++) {
-        if (strcmp(name, sim_property_name((enum sim_property)i)) == 0) {
-            return sim_property_heading((enum sim_property)i);
-        }
-    }
-    return name;
-}
 
 /* Returns a / b in the form "0.12", "4.56" or "1234". */
 static struct sim_phrase format_ratio(uint64_t a, uint64_t b)
@@ -111,7 +98,7 @@ static void add_worst_result(struct sim_text *text,
         }
         break;
     case COMPARE_VIOLATED:
-        sim_text_add(text, "violates %s", heading_of(id->what));
+        sim_text_add(text, "violates %s", failure_titled(id->what).text);
         break;
     case COMPARE_CONTRACT:
         sim_text_put(text, "breaks its contract");
@@ -166,7 +153,8 @@ static uint64_t count_results(const struct compare *compare, uint32_t node,
 static void add_violation_rows(struct grid *grid, const struct compare *compare)
 {
     for (size_t i = 0; i < compare->n_violations; i++) {
-        grid_add(grid, "  %s", compare->violations[i].what);
+        grid_add(grid, "  %s",
+                 failure_titled(compare->violations[i].what).text);
         for (uint32_t n = 0; n < compare->options.n_nodes; n++) {
             grid_add(grid, "%" PRIu64, compare->violations[i].count[n]);
         }
@@ -319,7 +307,7 @@ static void print_failure_reasons(const struct compare *compare, uint32_t node,
             any = true;
             grid_add(grid, "%s", input_name(compare->options.scenarios[s]));
             grid_add(grid, "%" PRIu64, cell->first.seed);
-            grid_add(grid, "%s", cell->failure.problem);
+            grid_add(grid, "%s", failure_titled(cell->failure.problem).text);
         }
     }
     if (!any) {

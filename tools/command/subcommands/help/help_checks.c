@@ -197,12 +197,11 @@ static void print_check(enum sim_check check, FILE *out)
  * one. */
 static bool describe_property(const char *name, FILE *out)
 {
-    for (uint32_t i = 0; i < sim_property_count(); i++) {
-        if (strcmp(name, sim_property_name((enum sim_property)i)) == 0) {
-            fputs("PROPERTY\n", out);
-            print_property((enum sim_property)i, &help_as_text, out);
-            return true;
-        }
+    enum sim_property property;
+    if (sim_property_named(name, &property)) {
+        fputs("PROPERTY\n", out);
+        print_property(property, &help_as_text, out);
+        return true;
     }
     for (size_t i = 0; i < sizeof other_failures / sizeof *other_failures;
          i++) {

@@ -6,6 +6,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "tools/command/failure/failure.h"
 #include "tools/command/report/html.h"
 #include "tools/command/report/report.h"
 #include "tools/command/subcommands/measure/measure.h"
@@ -376,7 +377,8 @@ static void put_failures(struct page *page)
             put_row_label(page, row);
             put_text(page, " <span class=\"bad\">",
                      sim_count(failure->count, "run").text, ", the first: ");
-            put_text(page, "", failure->first.problem, "</span></p>");
+            put_text(page, "", failure_titled(failure->first.problem).text,
+                     "</span></p>");
             put_and_free(
                 page, "<code>",
                 measure_command(measurement, row, failure->first.seed, false),

@@ -8,6 +8,7 @@
 #include "tools/command/cli/grid.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/failure/failure.h"
 #include "tools/command/subcommands/measure/measure.h"
 
 /* The most kinds of failure that are printed, for all rows together. */
@@ -197,7 +198,8 @@ static void print_failure(const struct measurement *measurement,
     char *label = measure_label(measurement, row);
     print_and_free(sim_format("%s: %s failed like seed %" PRIu64 ": %s", label,
                               sim_count(failure->count, "run").text,
-                              failure->first.seed, failure->first.problem),
+                              failure->first.seed,
+                              failure_titled(failure->first.problem).text),
                    out);
     fputs("  To reproduce it: ", out);
     print_and_free(

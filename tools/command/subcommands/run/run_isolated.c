@@ -108,7 +108,7 @@ static void print_hidden_failures(const struct failures *failures)
     for (size_t i = 1; i < failures->count; i++) {
         printf("Before that, the run has also failed%s: %s\n",
                failures->items[i].is_allowed ? ", which is waived" : "",
-               failures->items[i].text);
+               failure_titled(failures->items[i].text).text);
     }
 }
 

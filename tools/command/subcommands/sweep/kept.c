@@ -48,10 +48,12 @@ char *sweep_kept_text(const struct sweep_kept *kept)
     }
     switch (replay_decide(&kept->replay)) {
     case REPLAY_STATE_STILL_FAILING:
-        sim_text_add(&text, "still failing: %s", kept->run.problem);
+        sim_text_add(&text, "still failing: %s",
+                     failure_titled(kept->run.problem).text);
         return text.bytes;
     case REPLAY_STATE_FAILS_OTHERWISE:
-        sim_text_add(&text, "fails differently: %s", kept->run.problem);
+        sim_text_add(&text, "fails differently: %s",
+                     failure_titled(kept->run.problem).text);
         break;
     case REPLAY_STATE_FIXED:
         sim_text_put(&text, "fixed");

@@ -8,6 +8,7 @@
 #include "tools/command/causes/findings.h"
 #include "tools/command/causes/other_build.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/failure/failure.h"
 #include "tools/command/runner/batches.h"
 #include "tools/command/subcommands/sweep/report.h"
 
@@ -89,7 +90,8 @@ static const char *mismatch(const struct sweep_report *report,
 static void describe(const char *where, const struct failed_run *failure)
 {
     fprintf(stderr, "    %s: %s", where,
-            failure != NULL ? failure->problem : "as expected");
+            failure != NULL ? failure_titled(failure->problem).text
+                            : "as expected");
     if (failure != NULL && failure->hash[0] != '\0') {
         fprintf(stderr, " (hash %s)", failure->hash);
     }

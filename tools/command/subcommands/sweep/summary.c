@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/failure/duplicates.h"
+#include "tools/command/failure/failure.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/origin.h"
@@ -43,7 +44,7 @@ void sweep_print_failure(const struct sweep_scenario *scenario,
                          const struct failed_run *failure, FILE *out)
 {
     fprintf(out, "%s, seed %" PRIu64 ": %s\n", input_name(scenario->path),
-            failure->seed, failure->problem);
+            failure->seed, failure_titled(failure->problem).text);
 }
 
 static void print_missing_features(uint32_t lacks, FILE *out)

@@ -26,7 +26,7 @@ static void add_unchecked_properties(struct sim_text *text,
     for (uint32_t i = 0; i < sim_property_count(); i++) {
         if ((verdict->unchecked >> i & 1) != 0) {
             sim_text_add(text, "%s%s", before,
-                         sim_property_name((enum sim_property)i));
+                         sim_property_heading((enum sim_property)i));
             before = ", ";
         }
     }
