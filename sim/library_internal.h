@@ -52,9 +52,9 @@ static inline bool sim_adapter__may_lead(const struct sim_adapter *self,
                : self->saved.vote == self->options.id && !self->hears_leader;
 }
 
-/* A leader can count a copy that its disk does not have yet if it is the only
- * voter, or sends entries before it saves them. Its new commit index then waits
- * for the disk. */
+/* A leader can count a copy that its disk does not have yet if it is a quorum
+ * by itself, or sends entries before it saves them. Its new commit index then
+ * waits for the disk. */
 static inline void sim_adapter__hold_commit(struct sim_adapter *self)
 {
     struct sim_view view = sim_adapter__view(self);
@@ -572,7 +572,8 @@ static inline struct sim_node *sim_adapter__create(
     self->saved = image->hard_state;
     self->may_be_alone = options->n_nodes == 1 ||
                          (type->bootstrap != NULL && library->change == NULL);
-    self->may_commit_early = self->may_be_alone;
+    self->may_commit_early = self->may_be_alone ||
+                             (type->assumes & SIM_ASSUMES_COMMITS_ON_HALF) != 0;
     sim_answers_init(&self->answers, image, library->written == NULL);
     sim_answers_begin(&self->answers);
 

@@ -102,3 +102,21 @@ Node 4 is cut off as it removes node 1. It is later elected by node 3, which has
   "rule":"majority_commits"
   $ settings '"commits_on_half": true,'; verdict raftsim run s.json --node mine.json
   "verdict":"as_expected"
+
+## The leader of two commits alone, in an adapter whose saves block (all)
+
+  $ raftsim init >out; cp my_raft.c example.c
+  $ sed -i 's/\.timeout = timeout/&, .type.assumes = SIM_ASSUMES_COMMITS_ON_HALF/' my_node.c
+  $ build() {
+  >   sed "s/return is_majority(raft, copies);/return $1;/" example.c >my_raft.c
+  >   cc -g -shared -fPIC -I"$(raftsim --includedir)" my_raft.c my_node.c -o my.so
+  > }
+  $ sizes() { for n in "$@"; do scenario "\"nodes\": $n" >s.json; verdict raftsim run s.json --node ./my.so | xargs; done; }
+  $ build '2 * copies >= raft->config.n_servers'; sizes 1 2 3 4
+  verdict:as_expected
+  verdict:as_expected
+  verdict:as_expected
+  verdict:as_expected
+  $ build '2 * copies + 2 >= raft->config.n_servers'; sizes 3 4
+  verdict:unexpected check:committed_on_quorum.committed_by_minority rule:majority_commits
+  verdict:unexpected check:committed_on_quorum.committed_by_minority rule:majority_commits
