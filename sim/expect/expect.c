@@ -297,6 +297,20 @@ static void check_cut_short(struct sim_expect_tracker *tracker, uint64_t now_us)
     }
 }
 
+/* An expected violation excuses only what a longer run might have made good. */
+static void drop_early_misses(struct sim_expect_tracker *tracker)
+{
+    uint32_t n_kept = tracker->n_missed_by_end;
+    for (uint32_t i = n_kept; i < tracker->n_missed; i++) {
+        const struct missed *missed = &tracker->missed[i];
+        if (!missed->miss.is_cut_short &&
+            !is_early(missed, tracker->ended_us)) {
+            tracker->missed[n_kept++] = *missed;
+        }
+    }
+    tracker->n_missed = n_kept;
+}
+
 uint32_t sim_expect_finish(struct sim_expect_tracker *tracker, uint64_t now_us,
                            const struct sim_expect_sample *sample,
                            const struct sim_violation *violation,
@@ -316,7 +330,7 @@ uint32_t sim_expect_finish(struct sim_expect_tracker *tracker, uint64_t now_us,
         check_cut_short(tracker, now_us);
     }
     if (is_cut_short(tracker, violation)) {
-        tracker->n_missed = tracker->n_missed_by_end;
+        drop_early_misses(tracker);
         is_stopped = true;
     }
     /* What holds up to a violation need not hold up to the end of the run. */
