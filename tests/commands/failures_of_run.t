@@ -12,6 +12,29 @@ A run passes only if each of its failures is excused by itself. against.t has th
   $ twice='/raft->voted_for == 0 || raft->voted_for == candidate/d'
   $ deaf='s/^    if (message->term > raft->term) {/    if (message->term > raft->term \&\& message->type != APPENDED) {/'
 
+## An expected violation excuses only what a longer run might have made good
+
+  $ expecting() {
+  >   echo '{"nodes": 3, "network": {"drop": "20%"}, "expect": {"violation": "leader_completeness", '"$1"'},
+  >     "faults": [{"at": "1s", "crash": ["leader", "a follower"], "lost_writes": "10ms", "for": "1s"}]}' >s.json
+  >   listed s.json --seed 10
+  > }
+  $ expecting '"elections_at_most": 0'; expecting '"answered_within": "50ms"'; expecting '"during": [{"from": "2s", "until": "9s", "elections_at_most": 0}]'
+  1 expectation
+  1 expectation
+  1 expectation
+  $ expecting '"elections_at_most": 9'; expecting '"commits_at_least": 9999, "leader": 3'; expecting '"during": [{"from": "8s", "elections_at_least": 1}]'
+  0
+  0
+  0
+
+## A waived rule is attacked too (all)
+
+  $ build a 's/if (raft->log\[index\].term == raft->term) {/if (1) {/'
+  $ last raftsim test --runs required --no-shrink --node a/my.so --allow own_term_commits
+  FAILED
+  [1]
+
 ## A crash in destroy() does not replace a violation (all)
 
   $ build a "$twice; s/^    drop_entries(raft, 1);/    assert(raft->role != CANDIDATE);\n&/"; run='test/churn --portable --node a/my.so'

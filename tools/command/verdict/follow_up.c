@@ -156,8 +156,7 @@ static bool needs_attacks(const struct test *test, const char *rule)
 {
     bool is_old = test->is_past_floor && !test->reference.baseline.updates &&
                   strvec_has(&test->reference.baseline.broken_rules, rule);
-    return !strvec_has(&test->request.allow, rule) &&
-           !(is_old && has_origin(test, rule));
+    return !(is_old && has_origin(test, rule));
 }
 
 void test_note_broken_rule(struct test *test, const struct test_source *source,
