@@ -134,7 +134,7 @@ There are rivals in two elections. After the change, nodes vote twice only in th
 
 ## A mistake that the saved scenario no longer reaches is not fixed (all)
 
-The leader commits entries of older terms, as in the paper's Figure 8. A larger batch only hides that from this scenario.
+The leader commits entries of older terms, as in the paper's Figure 8. A larger batch only hides that from this scenario, and a new name for the function changes nothing.
 
   $ build() { sed "$1" example.c >my_raft.c; cc -g -shared -fPIC -I"$(raftsim --includedir)" my_raft.c my_node.c -o my.so; }
   $ raftsim init >out; cp my_raft.c example.c; any_term='s/if (raft->log\[index\].term == raft->term) {/if (1) {/'
@@ -148,7 +148,7 @@ The leader commits entries of older terms, as in the paper's Figure 8. A larger 
   $ corpus() { raftsim sweep test/quiet --seeds 1..1 --node ./my.so --corpus f 2>/dev/null | pick -o '^corpus, [^:]*: (fixed|undecided)' | cut -d: -f2 | sort -u; }
   $ corpus
    undecided
-  $ build "$any_term; s/MAX_ENTRIES 64/MAX_ENTRIES 256/"; again
+  $ build "$any_term; s/MAX_ENTRIES 64/MAX_ENTRIES 256/; s/advance_commit_index/renamed/"; again
   UNDECIDED
   other scenarios still break that rule
   [1]

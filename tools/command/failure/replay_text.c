@@ -197,9 +197,8 @@ static void print_evidence(const struct artifact *artifact,
         sim_text_put(&text, " Its guilty line was not found, so it may have "
                             "another cause than this one:");
     } else if (replay->is_broken_in_test) {
-        sim_text_put(
-            &text, " But other scenarios still break that rule, in the same "
-                   "function as far as is known. 'raftsim test' shows where.");
+        sim_text_put(&text, " But other scenarios still break that rule. "
+                            "'raftsim test' shows where.");
     } else if (replay_rests_on_rate(replay)) {
         add_rate(&text, artifact, replay);
     } else if (replay_state(replay) == REPLAY_STATE_BREAKS_RULE) {

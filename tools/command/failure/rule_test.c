@@ -1,6 +1,7 @@
 #include "tools/command/failure/rule_test.h"
 
 #include <cjson/cJSON.h>
+#include <inttypes.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -47,14 +48,19 @@ static void take_end(struct pool_client *client, uint32_t job,
 }
 
 /* Returns the test's report, to be freed, or NULL. */
-static char *run_test(const char *program, const char *node, const char *folder)
+static char *run_test(const char *program, const char *node, uint32_t n_workers,
+                      const char *folder)
 {
     const char *runs =
         launch_kind_of(node) != LAUNCH_NONE ? "required" : RUNS_OF_LIBRARY;
     char *path = self_path(program);
-    const char *const argv[] = {path,     "test",   "--node",      node,
-                                "--runs", runs,     "--no-shrink", "--failures",
-                                folder,   "--json", "-",           NULL};
+    const struct sim_phrase jobs = sim_phrase("--jobs=%" PRIu32, n_workers);
+    /* With the default number of workers, the last argument is left out. */
+    const char *const argv[] = {
+        path,     "test",   "--node",      node,
+        "--runs", runs,     "--no-shrink", "--failures",
+        folder,   "--json", "-",           n_workers > 0 ? jobs.text : NULL,
+        NULL};
     struct test_process process = {.base = {take_line, take_end, NULL}};
     const struct pool_options options = {
         .workers = 1, .is_interrupted = runner_is_interrupted};
@@ -87,25 +93,22 @@ static void read_breaches(struct rule_test *test, const char *report)
         const cJSON *identity = json_member(finding, "identity");
         const char *rule = json_text(identity, identity_key(IDENTITY_RULE));
         if (rule != NULL && test->count < RULE_TEST_MAX_BREACHES) {
-            struct rule_test_breach *breach = &test->breaches[test->count++];
-            snprintf(breach->rule, sizeof breach->rule, "%s", rule);
-            snprintf(
-                breach->function, sizeof breach->function, "%s",
-                json_text_or_empty(identity, identity_key(IDENTITY_FUNCTION)));
+            snprintf(test->rules[test->count++], sizeof *test->rules, "%s",
+                     rule);
         }
     }
     cJSON_Delete(tree);
 }
 
 static void make_test(struct rule_test *test, const char *program,
-                      const char *node)
+                      const char *node, uint32_t n_workers)
 {
     struct scratch scratch = {.folder = NULL};
     test->count = 0;
     test->has_error = true;
     snprintf(test->node, sizeof test->node, "%s", node);
     if (scratch_folder(&scratch) != NULL) {
-        char *report = run_test(program, node, scratch.folder);
+        char *report = run_test(program, node, n_workers, scratch.folder);
         read_breaches(test, report);
         free(report);
         remove_saved_failures(&scratch);
@@ -117,19 +120,13 @@ static void make_test(struct rule_test *test, const char *program,
 }
 
 bool rule_test_finds(struct rule_test *test, const char *program,
-                     const char *node, const char *rule,
-                     const struct guilty_place *place)
+                     const char *node, uint32_t n_workers, const char *rule)
 {
-    const char *function = place->cause.parts[IDENTITY_FUNCTION];
     if (strcmp(test->node, node) != 0) {
-        make_test(test, program, node);
+        make_test(test, program, node, n_workers);
     }
     for (size_t i = 0; i < test->count; i++) {
-        const struct rule_test_breach *breach = &test->breaches[i];
-        bool is_elsewhere = function[0] != '\0' &&
-                            breach->function[0] != '\0' &&
-                            strcmp(breach->function, function) != 0;
-        if (strcmp(breach->rule, rule) == 0 && !is_elsewhere) {
+        if (strcmp(test->rules[i], rule) == 0) {
             return true;
         }
     }

@@ -6,9 +6,9 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 #include "tools/command/failure/failure.h"
-#include "tools/command/failure/guilty_place.h"
 
 #define RULE_TEST_MAX_BREACHES 64u
 
@@ -18,18 +18,15 @@ struct rule_test {
     char node[1024]; /* The value of --node, or "" before the test. */
     bool has_error;  /* The test could not be made. */
     size_t count;
-    struct rule_test_breach {
-        char rule[FAILURE_WHAT_SIZE];
-        char function[FAILURE_SITE_SIZE]; /* It is "" if that is not known. */
-    } breaches[RULE_TEST_MAX_BREACHES];
+    char rules[RULE_TEST_MAX_BREACHES][FAILURE_WHAT_SIZE];
 };
 
-/* Returns whether the node breaks the rule in the function of `place`, or where
- * that cannot be compared. It makes the test unless that is done. `program` is
- * raftsim's name, as typed. If `has_error` is set afterwards, it has printed
- * why, and false means nothing. */
+/* Returns whether the node breaks the rule anywhere, because a renamed function
+ * cannot be told from another one. It makes the test unless that is done.
+ * `program` is raftsim's name, as typed, and `n_workers` is 0 for the default.
+ * If `has_error` is set afterwards, it has printed why, and false means
+ * nothing. */
 bool rule_test_finds(struct rule_test *test, const char *program,
-                     const char *node, const char *rule,
-                     const struct guilty_place *place);
+                     const char *node, uint32_t n_workers, const char *rule);
 
 #endif

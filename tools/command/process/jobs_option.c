@@ -36,7 +36,8 @@ const struct option_row jobs_long_option[] = {
      .value = "N",
      .type = &jobs,
      .max = POOL_MAX_WORKERS,
-     .help = "Search a program's other seeds with N workers (default: one for "
-             "each processor)."},
+     .help =
+         "Use N workers to search a program's other seeds, and for the test "
+         "that confirms a fix (default: one for each processor)."},
     {0},
 };

@@ -30,7 +30,7 @@ static const struct help_line results[] = {
      "not fail, and neither does any run of the search. A failure is also "
      "fixed if the run made all recorded steps without failing, and no run of "
      "the search failed. If the failure broke a rule, a short "
-     "'raftsim test' must not break it in the same function either."},
+     "'raftsim test' must not break it either."},
     {NULL,
      "If the run takes another way, the file's rate can still show a fix. "
      "'test' counts how many other seeds show the defect when it saves a "

@@ -16,7 +16,6 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/failure.h"
-#include "tools/command/failure/guilty_place.h"
 #include "tools/command/failure/root_cause.h"
 #include "tools/command/failure/rule_test.h"
 #include "tools/command/jobs/outcome.h"
@@ -33,7 +32,6 @@ struct sweep_corpus_file {
     uint64_t seed;
     char *node;
     struct root_cause root_cause;
-    struct guilty_place place;
 };
 
 /* Returns whether the user consents to run the node that the file names. A
@@ -78,7 +76,6 @@ static bool read_corpus_file(const struct sweep_options *options,
     old->failure = artifact.failure;
     old->seed = artifact.seed;
     old->root_cause = artifact.root_cause;
-    old->place = artifact.place;
     artifact_clear(&artifact);
     return good;
 }
@@ -212,9 +209,9 @@ static bool confirm_fix(struct replayer *replayer,
         old->root_cause.rule[0] == '\0') {
         return true;
     }
-    kept->replay.breaks_rule =
-        rule_test_finds(&replayer->rule_test, replayer->sweep->options.program,
-                        old->node, old->root_cause.rule, &old->place);
+    kept->replay.breaks_rule = rule_test_finds(
+        &replayer->rule_test, replayer->sweep->options.program, old->node,
+        replayer->plan.n_workers, old->root_cause.rule);
     return !replayer->rule_test.has_error && !runner_is_interrupted();
 }
 
