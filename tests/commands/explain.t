@@ -253,7 +253,6 @@ What would end a statement, or begin markup, is written as a number.
   [1]
   $ name compare test/churn --seeds 1..1
   Monotonic Commit Index
-  monotonic_commit
   $ raftsim explain test/churn --portable --node ./my.so | pick -A 2 '^Identifiers'
   Identifiers
   Check: monotonic_commit.commit_index_went_back

@@ -78,7 +78,7 @@ Shards that were built with other libraries do not belong together.
 
   $ scenario '"workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": [1, 2]}]' >rivals.json
   $ raftsim shrink rivals.json --node "$bad" -j 1 --time 10m -o small.json 2>&1 | sed -n 1p
-  rivals.json, seed 1: election_safety (--node 'python3 "it'\''s <bad>.py"', with a substituted library: a.org/<b> 1.1 instead of v1.7)
+  rivals.json, seed 1: Election Safety (--node 'python3 "it'\''s <bad>.py"', with a substituted library: a.org/<b> 1.1 instead of v1.7)
   $ pick shrunk_with <small.json
   "shrunk_with": "python3 \"it's <bad>.py\"",
   $ raftsim run small.json | tail -n 3 | tee end

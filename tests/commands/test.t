@@ -176,8 +176,8 @@ This Raft declares transfers, and refuses each.
 
 ## What a node hides is named (all)
 
-  $ check --node $variants/vote-not-saved-and-mute.so --runs 1 | unwrap | pick -o 'Not checked[^:]*:[a-z_, ]*'
-  Not checked with this node ('raftsim run' says why): election_safety, leader_append_only, leader_completeness, one_vote_per_term, monotonic_term, monotonic_commit, durable_before_acknowledged, configuration_matches_log
+  $ check --node $variants/vote-not-saved-and-mute.so --runs 1 | unwrap | pick -o 'Not checked[^:]*:[-A-Za-z, ]*'
+  Not checked with this node ('raftsim run' says why): Election Safety, Leader Append-Only, Leader Completeness, One Vote per Term, Monotonic Term, Monotonic Commit Index, Durable before Acknowledged, Configuration Matches Log
   [1]
 
 ## An unsafe Raft has a cause with files, and commands that work (all)

@@ -36,6 +36,7 @@ baseline of format 3 of the adapter that release 1.2.0 has stored.
   $ raftsim run s.json --seed 10 --json | grep -Eo '"(problem|text)":"[A-Za-z_ ]* was violated in step'
   "problem":"leader_completeness was violated in step
   "text":"leader_completeness was violated in step
+  [1]
 
 ## With today's headers, the adapter makes the runs that it made in the release (all)
 
