@@ -134,7 +134,7 @@ static const struct {
                           "If two logs have an entry with the same index and "
                           "term, they are identical up to it.",
                           .hidden = hides_log,
-                          .unit = {"change to a log", "changes to logs"}},
+                          .unit = {"state of a log", "states of logs"}},
     [SIM_LEADER_COMPLETENESS] = {"leader_completeness",
                                  TITLES("Leader Completeness",
                                         "paper, Figure 3"),

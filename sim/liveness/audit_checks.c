@@ -621,7 +621,8 @@ const struct liveness_check audit__checks[] = {
      .violation = SIM_CHECK_REQUEST_NOT_ANSWERED,
      .symptom = SIM_SYMPTOM_FEW_COMMITS, .max_attempts = BURSTS,
      .needs_all = true},
-    {"commit commands half as fast as after a restart of all nodes",
+    {"get commands applied by all members half as fast as after a restart of "
+     "all nodes",
      .applies = was_slow, .attempt = burst, .state = measure_fresh,
      .violation = SIM_CHECK_SLOW_AFTER_FAULTS, .max_attempts = BURSTS},
     /* A takeover that has failed may pause for long. */

@@ -138,11 +138,11 @@ A follower whose disk hangs acknowledges what it has not stored.
   "verdict":"as_expected"
   $ raftsim test --node "$complete files never-syncs" --runs required -j 1 -qv --no-shrink --failures f >out
   [1]
-  $ pick -o '^(crashes|disks|unsynced) [A-Za-z]+' <out; unwrap <out | pick -o 'In this run[^.]*' | uniq
+  $ pick -o '^(crashes|disks|unsynced) [A-Za-z]+' <out; unwrap <out | pick -o 'In this topic[^.]*' | uniq
   crashes passed
   disks passed
   unsynced UNSAFE
-  In this run, the power failed, which loses what was written without fsync, and closes no connection
+  In this topic, a crash is a power failure, which loses what was written without fsync, and closes no connection
 
 ## The state machine gets each entry once, in order (all)
 

@@ -29,7 +29,7 @@ Only the timeline of the script and the expectations may make a pass longer. The
   
     Election Safety       held for 1 leader
     Leader Append-Only    held for 26 changes to leaders' logs
-    Log Matching          held for 84 changes to logs
+    Log Matching          held for 84 states of logs
     Leader Completeness   violated
     State Machine Safety  held for 146 commits and applied entries
     other properties      8 held, 4 not checked
@@ -187,7 +187,7 @@ Each expectation has its row, however many there are.
   
     Election Safety       held for 2 leaders
     Leader Append-Only    held for 31 changes to leaders' logs
-    Log Matching          held for 141 changes to logs
+    Log Matching          held for 141 states of logs
     Leader Completeness   held for 1 check of a new leader's log
     State Machine Safety  held for 264 commits and applied entries
     hash                  4eb669cd8301bf57

@@ -26,9 +26,9 @@ What a verdict of `raftsim test` rests on, and when it is printed.
   >   awk '{ sum[$1] += $2 } END { for (name in sum) print name, sum[name] }' | sort | diff - <(counts <r.json | sort)
   $ count=$(counts <r.json | sed -n 's/^log_matching //p'); [ "$count" -gt 0 ]
   $ tr -d , <out | pick "^Log Matching.* $count " | sed "s/$count/N/"
-  Log Matching held N changes to logs
+  Log Matching held N states of logs
   $ pick "Log Matching" <r.xml | sed "s/$count/N/; s/for [0-9,]*/for N/"
-  <property name="Log Matching (paper, Figure 3)" value="held; evaluated N times, for N changes to logs"/>
+  <property name="Log Matching (paper, Figure 3)" value="held; evaluated N times, for N states of logs"/>
   $ raftsim merge -v r.json | cmp - out
   [1]
 

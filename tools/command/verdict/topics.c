@@ -228,8 +228,8 @@ const struct test_topic test_topics[] = {
      SCENARIOS(
          {"unsynced", 16, FOR(RESTART), UNIQUE, FAMILIES(1)},
          {"acknowledged-unsynced", 14, FOR(COMMIT), UNIQUE, WITHOUT_STATE}),
-     .note = "In this run, the power failed, which loses what was written "
-             "without fsync, and closes no connection."},
+     .note = "In this topic, a crash is a power failure, which loses what was "
+             "written without fsync, and closes no connection."},
     {.name = "upgrade",
      .about = "Nodes are upgraded one at a time, under faults.",
      .needs = SIM_FEATURE_UPGRADE,
