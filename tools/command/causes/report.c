@@ -32,8 +32,9 @@ static bool is_readable(const cJSON *report)
     return json_number(json_member(report, "version"), &version) &&
            version == FORMAT_VERSION &&
            (strcmp(release, RAFTSIM_VERSION) == 0 ||
-            strcmp(release, "1.2.0") == 0 || strcmp(release, "1.1.0") == 0 ||
-            strcmp(release, "1.0.0") == 0 || strcmp(release, "0.1.0") == 0);
+            strcmp(release, "1.3.0") == 0 || strcmp(release, "1.2.0") == 0 ||
+            strcmp(release, "1.1.0") == 0 || strcmp(release, "1.0.0") == 0 ||
+            strcmp(release, "0.1.0") == 0);
 }
 
 cJSON *causes_open_report(enum file_kind kind, const char *path,
