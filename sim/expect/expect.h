@@ -84,7 +84,8 @@ void sim_expect_end(struct sim_expect_tracker *tracker, uint64_t now_us,
 /* Ends the run at `now_us`, writes the first misses to `misses`, and returns
  * their number. `violation` is the one found, or NULL. An unexpected violation
  * is not a miss, because it is reported anyway. An expected one ends the run,
- * and the windows that it cuts short are not checked. Call it once. */
+ * and excuses the misses that a longer run might have made good. Call it once.
+ */
 uint32_t
 sim_expect_finish(struct sim_expect_tracker *tracker, uint64_t now_us,
                   const struct sim_expect_sample *sample,

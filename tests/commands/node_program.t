@@ -387,7 +387,7 @@ and a leader follows a later term.
   $ run x.json --node 'sh late.sh' --trace - | pick '\] 1 timer' | sed -n 's/.*\] //; 1,4p'
   1 timer: heard from no leader, campaigns in term 1
   1 timer
-  1 timer: too few votes
+  1 timer
   1 timer
   [1]
   $ raftsim explain x.json --node 'sh late.sh' --all | unwrap | pick -o 'steps down as leader of term 1:?' | uniq

@@ -12,8 +12,8 @@ The reports of a sweep: JSON, JUnit's XML, and what GitHub is told.
   "hash":"H","steps":565,"repeat":
   [1]
   $ scenario '"expect": {"progress_within": "1us"}' >p.json
-  $ json p.json --seeds 1..1 | pick -o '"what":"progress","problem":"Progress was violated in step|"detail":"[^"]'
-  "what":"progress","problem":"Progress was violated in step
+  $ json p.json --seeds 1..1 | pick -o '"what":"progress","problem":"progress was violated in step|"detail":"[^"]'
+  "what":"progress","problem":"progress was violated in step
   "detail":"? (glob)
   [1]
 

@@ -29,8 +29,7 @@ void failure_list_add(struct failure_list *list, const char *path,
         struct failure_list_entry *failure = &list->entries[list->count++];
         failure->path = path;
         snprintf(failure->title, sizeof failure->title, "%s", title);
-        snprintf(failure->problem, sizeof failure->problem, "%s",
-                 failure_titled(problem).text);
+        snprintf(failure->problem, sizeof failure->problem, "%s", problem);
         snprintf(failure->command, sizeof failure->command, "%s", command);
     }
 }
@@ -44,7 +43,7 @@ void failure_list_print(const struct failure_list *list, FILE *out)
         const struct failure_list_entry *failure = &list->entries[i];
         fprintf(out, "  %s%s%s: %s\n    %s\n", input_name(failure->path),
                 failure->title[0] != '\0' ? ", " : "", failure->title,
-                failure->problem, failure->command);
+                failure_titled(failure->problem).text, failure->command);
     }
 }
 
@@ -55,8 +54,9 @@ void failure_list_annotate(const struct failure_list *list, FILE *out)
         char *title =
             sim_format("raftsim%s%s", failure->title[0] != '\0' ? ": " : "",
                        failure->title);
-        github_annotate("error", failure->path, 0, title, failure->problem,
-                        failure->command, out);
+        github_annotate("error", failure->path, 0, title,
+                        failure_titled(failure->problem).text, failure->command,
+                        out);
         free(title);
     }
 }

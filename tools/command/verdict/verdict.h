@@ -178,8 +178,7 @@ uint64_t test_shard_runs(uint64_t runs, uint32_t shard, uint32_t shards);
 /* Returns how many required runs belong to the shards that are present. */
 uint64_t test_required_of_shards(const struct test_verdict *verdict);
 
-/* Returns whether the finding is a deviation with attacks still to be made. A
- * waived one has attacks only if its runs broke another rule as well. */
+/* Returns whether the finding is a deviation with attacks still to be made. */
 bool test_awaits_follow_up(const struct finding *finding);
 
 /* Returns how many causes there are for which the test fails. */

@@ -170,7 +170,7 @@ static void add_attack_outcome(struct sim_text *text,
                                const struct finding *finding)
 {
     const struct test_follow_up *follow_up = &finding->follow_up;
-    if (finding->result != TEST_DEVIATES || finding->is_allowed) {
+    if (finding->result != TEST_DEVIATES) {
         return;
     }
     if (follow_up->harm != NULL) {
