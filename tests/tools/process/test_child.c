@@ -4,6 +4,8 @@
 
 #include <criterion/criterion.h>
 #include <errno.h>
+#include <poll.h>
+#include <pthread.h>
 #include <signal.h>
 #include <stdint.h>
 #include <sys/wait.h>
@@ -107,6 +109,47 @@ Test(child, is_reaped_with_its_descendants)
     for (size_t i = 0; i < sizeof pids / sizeof *pids; i++) {
         cr_expect_eq(kill(pids[i], 0), -1, "process %zu is left", i);
     }
+}
+
+static void never_go_on(void)
+{
+    pause();
+}
+
+/* Starts a program that starts another, and gets no processor time after its
+ * fork. Both programs keep the standard output open. */
+static int start_and_starve(struct child_work *self)
+{
+    (void)self;
+    const char *argv[] = {"/bin/sh", "-c", "sleep 60 & echo; wait", NULL};
+    struct child program;
+    pthread_atfork(NULL, never_go_on, NULL);
+    child_start(&program, &(struct child_options){.argv = (char *const *)argv,
+                                                  .own_group = true});
+    return 0;
+}
+
+/* Reads the child's next byte, or the end of its output. */
+static size_t await_output(struct child *child)
+{
+    struct pollfd readable = {.fd = child->out, .events = POLLIN};
+    char byte;
+    poll(&readable, 1, (int)(WAIT_LIMIT_US / 1000));
+    return child_read(&child->out, &byte, 1);
+}
+
+Test(child, ends_with_its_group_if_its_parent_is_killed_while_starting_it)
+{
+    struct child_work work = {start_and_starve};
+    struct child parent;
+    cr_assert(child_start(
+        &parent, &(struct child_options){.work = &work, .out = CHILD_PIPE}));
+    cr_expect_eq(await_output(&parent), 1);
+
+    child_kill(&parent, CHILD_STOPPED);
+    await_output(&parent);
+    cr_expect_eq(parent.out, -1, "a process is left");
+    child_finish(&parent, CHILD_STOPPED);
 }
 
 Test(child, looks_along_the_path_only_if_asked)

@@ -44,6 +44,49 @@ void child_close(int *pipe)
     }
 }
 
+/* Returns a copy above the standard descriptors, which may be closed here. No
+ * program that is started inherits it. */
+static int move_up(int descriptor)
+{
+    if (descriptor < 0) {
+        return -1;
+    }
+    int high = fcntl(descriptor, F_DUPFD_CLOEXEC, 3);
+    int error = errno;
+    close(descriptor);
+    errno = error;
+    return high;
+}
+
+/* --- the pipe that kills a group ------------------------------------------ */
+
+/* Leaves both ends at -1 if it cannot. */
+static void open_kill_pipe(int ends[2])
+{
+    int low[2];
+    if (pipe(low) == 0) {
+        ends[0] = move_up(low[0]);
+        ends[1] = move_up(low[1]);
+    }
+}
+
+/* Lets Linux kill the group when the last process that has the pipe ends,
+ * however it does. The first end to be closed then raises the signal of the
+ * other. PR_SET_PDEATHSIG alone would not reach what a child has started. */
+static void arm_kill_pipe(const int ends[2], pid_t group)
+{
+#ifdef __linux__
+    for (int i = 0; i < 2 && ends[i] >= 0; i++) {
+        fcntl(ends[i], F_SETOWN, -group);
+        fcntl(ends[i], F_SETSIG, SIGKILL);
+        fcntl(ends[i], F_SETFL, O_ASYNC);
+    }
+#else
+    (void)ends;
+    (void)group;
+#endif
+}
+
 /* --- in the child --------------------------------------------------------- */
 
 /* Sets a limit, unless the user's is lower. A byte converts both to POSIX's int
@@ -118,11 +161,15 @@ static bool redirect(int pipes[PIPES][2])
 }
 
 static _Noreturn void become(const struct child_options *options,
-                             int pipes[PIPES][2])
+                             int pipes[PIPES][2], const int kill_pipe[2])
 {
     int code = 127;
     int error = 0;
     confine(options);
+
+    /* The parent may be killed before it runs again, so it cannot do this. */
+    arm_kill_pipe(kill_pipe, getpid());
+
     if (!redirect(pipes)) {
         error = errno;
     } else if (options->argv == NULL) {
@@ -136,20 +183,6 @@ static _Noreturn void become(const struct child_options *options,
 }
 
 /* --- starting ------------------------------------------------------------- */
-
-/* Returns a copy above the standard descriptors, which may be closed here. No
- * program that is started inherits it. */
-static int move_up(int descriptor)
-{
-    if (descriptor < 0) {
-        return -1;
-    }
-    int high = fcntl(descriptor, F_DUPFD_CLOEXEC, 3);
-    int error = errno;
-    close(descriptor);
-    errno = error;
-    return high;
-}
 
 /* Uses a socket for input, because writing to a socket whose reader has died
  * raises no signal. Returns false on an error. */
@@ -203,36 +236,19 @@ static int read_status(struct child *child)
     return error;
 }
 
-/* Lets Linux kill the child's group when this process ends, however it does.
- * The first end of the pipe to be closed then raises the signal of the other.
- * PR_SET_PDEATHSIG alone would not reach what the child has started. */
-static void arm_kill_pipe(struct child *child)
-{
-#ifdef __linux__
-    int low[2];
-    if (pipe(low) != 0) {
-        return;
-    }
-    for (int i = 0; i < 2; i++) {
-        child->kill_pipe[i] = move_up(low[i]);
-        fcntl(child->kill_pipe[i], F_SETOWN, -child->pid);
-        fcntl(child->kill_pipe[i], F_SETSIG, SIGKILL);
-        fcntl(child->kill_pipe[i], F_SETFL, O_ASYNC);
-    }
-#else
-    (void)child;
-#endif
-}
-
 bool child_start(struct child *child, const struct child_options *options)
 {
     int pipes[PIPES][2] = {{-1, -1}, {-1, -1}, {-1, -1}, {-1, -1}};
+    int kill_pipe[2] = {-1, -1};
     uint64_t core =
         options->shares_cpu ? affinity_pin_self(wall_clock_us()) : 0;
+    if (options->own_group && options->argv != NULL) {
+        open_kill_pipe(kill_pipe);
+    }
     fflush(NULL); /* Otherwise a copy would print it again. */
     pid_t pid = open_streams(options, pipes) ? fork() : -1;
     if (pid == 0) {
-        become(options, pipes);
+        become(options, pipes, kill_pipe);
     }
     int error = pid < 0 ? errno : 0;
     *child = (struct child){.pid = pid < 0 ? 0 : pid,
@@ -240,7 +256,7 @@ bool child_start(struct child *child, const struct child_options *options)
                             .out = pipes[OUT][0],
                             .err = pipes[ERR][0],
                             .status = pipes[STATUS][0],
-                            .kill_pipe = {-1, -1},
+                            .kill_pipe = {kill_pipe[0], kill_pipe[1]},
                             .own_group = options->own_group,
                             .started_us = wall_clock_us(),
                             .core = core,
@@ -253,9 +269,6 @@ bool child_start(struct child *child, const struct child_options *options)
     }
     if (pid > 0 && options->own_group) {
         setpgid(pid, pid); /* The child may not have done so yet. */
-    }
-    if (pid > 0 && options->own_group && options->argv != NULL) {
-        arm_kill_pipe(child);
     }
     if (pid > 0 && options->argv != NULL) {
         error = read_status(child);
@@ -509,7 +522,8 @@ bool child_adopt_copy(struct child *copy, pid_t pid)
         child_close_all(copy);
         return false;
     }
-    arm_kill_pipe(copy);
+    open_kill_pipe(copy->kill_pipe);
+    arm_kill_pipe(copy->kill_pipe, pid);
     return true;
 }
 
