@@ -60,7 +60,7 @@ static int move_up(int descriptor)
 
 /* --- the pipe that kills a group ------------------------------------------ */
 
-/* Leaves both ends at -1 if it cannot. */
+/* Give it -1 in both ends. An end that cannot be opened keeps that value. */
 static void open_kill_pipe(int ends[2])
 {
     int low[2];
