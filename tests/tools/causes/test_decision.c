@@ -378,6 +378,29 @@ Test(decision, order_and_shards_change_nothing)
     }
 }
 
+/* The runs break one rule in f(), in g(), and in no known place. finding_of()
+ * takes a secondary one as checked in the other build. */
+Test(decision, a_new_rule_fails_in_each_place_that_breaks_it)
+{
+    for (unsigned checked = 0; checked <= PLACES; checked++) {
+        struct world world = world_new(WITH_OTHER_BUILD);
+        world.reference.rules_fail = false;
+        world.n_runs = PLACES;
+        for (unsigned place = 0; place < PLACES; place++) {
+            world.runs[place] = (struct run_spec){
+                .fails = true,
+                .is_secondary = place == checked,
+                .harm = BREACH,
+                .place = place,
+                .examined = {.is_done = true,
+                             .comparison = COMPARISON_DIFFERENT}};
+        }
+        cr_expect_eq(decision_of(&world).failed_runs,
+                     checked < PLACES ? PLACES : 0, "place %u", checked);
+        reference_clear(&world.reference);
+    }
+}
+
 /* A failure either strikes a run that had passed, or ends a further run. */
 Test(decision, a_further_failure_never_turns_red_into_green)
 {

@@ -56,7 +56,24 @@ static bool fails_alone(const struct finding *finding,
             (finding->result != TEST_DEVIATES || criteria->rules_fail));
 }
 
-static enum finding_standing standing_by_name(const struct finding *finding,
+/* Returns whether the other build is known to keep the finding's rules. That
+ * holds for each place that breaks them, so it does not matter to which of
+ * those a run without a place was added. */
+static bool is_kept_in_other(const struct findings *findings,
+                             const struct finding *finding)
+{
+    bool is_kept = finding->other.is_checked;
+    for (size_t i = 0; i < findings->count; i++) {
+        const struct finding *other = &findings->items[i];
+        is_kept |= other->is_by_name && finding_is_same_harm(other, finding) &&
+                   strvec_equal(&other->broken_rules, &finding->broken_rules) &&
+                   other->other.is_searched && other->other.is_checked;
+    }
+    return is_kept;
+}
+
+static enum finding_standing standing_by_name(const struct findings *findings,
+                                              const struct finding *finding,
                                               const struct criteria *criteria)
 {
     if (finding->new_rules.count == 0) {
@@ -71,7 +88,8 @@ static enum finding_standing standing_by_name(const struct finding *finding,
         return STANDING_OPEN;
     }
     /* A commit that only lets raftsim see more has broken nothing. */
-    return finding->other.is_checked ? STANDING_NEW_RULE : STANDING_NONE;
+    return is_kept_in_other(findings, finding) ? STANDING_NEW_RULE
+                                               : STANDING_NONE;
 }
 
 static enum finding_standing standing_of(const struct findings *findings,
@@ -79,7 +97,7 @@ static enum finding_standing standing_of(const struct findings *findings,
                                          const struct criteria *criteria)
 {
     if (finding->is_by_name) {
-        return standing_by_name(finding, criteria);
+        return standing_by_name(findings, finding, criteria);
     }
     if (!finding->may_be_old) {
         return STANDING_NONE;
