@@ -304,7 +304,7 @@ static void check_kept(const struct story *s, const struct raft_view *before)
 
 Test(raft_snapshot_crash, every_prefix_of_what_is_pending)
 {
-    uint64_t n_crashes = 0, n_restored = 0, n_void = 0;
+    uint64_t n_restored = 0, n_void = 0;
     for (uint64_t seed = 0; seed < 600; seed++) {
         uint64_t n_parts = UINT64_MAX;
         for (uint64_t keep = 0; keep <= n_parts; keep++) {
@@ -316,7 +316,6 @@ Test(raft_snapshot_crash, every_prefix_of_what_is_pending)
             boot(&s);
             check_kept(&s, &before);
             bring_up_to_date(&s, seed % 2 == 0);
-            n_crashes++;
             n_restored += s.n_restored;
             n_void += s.n_void;
             harness_free(&s.h);
