@@ -108,7 +108,8 @@ def github(changes, installs):
     workflow = load("github.yml")
     steps = workflow["jobs"]["raftsim"]["steps"]
     if not installs:
-        steps = [step for step in steps if not re.search("OWNER|cache", str(step))]
+        set_up = re.compile("OWNER|cache|safe.directory")
+        steps = [step for step in steps if not set_up.search(str(step))]
     last = []
     yield 'export CI=true GITHUB_ACTIONS=true RUNNER_TEMP="$(mktemp -d)"'
     yield 'export GITHUB_EVENT_NAME="${JOB_TARGET:+pull_request}" GITHUB_REF= GITHUB_SHA='

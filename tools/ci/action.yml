@@ -1,6 +1,6 @@
 name: Install raftsim
 description: Builds the command raftsim at this action's revision, or takes it from the
-  cache, and installs it below /usr.
+  cache, and installs it below /usr. The job has to have GCC 16 or later.
 runs:
   using: composite
   steps:

@@ -15,11 +15,13 @@ env:
 jobs:
   raftsim:
     runs-on: ubuntu-24.04
+    container: gcc:16
     steps:
       - uses: actions/checkout@v5.0.0
         with:
           fetch-depth: 0
           persist-credentials: false
+      - run: git config --global --add safe.directory "$PWD"
       - uses: OWNER/raftsim/tools/ci@REVISION
       # These two steps keep what Go has compiled. Other languages do not need them.
       - run: mkdir -p ~/.cache/go-build

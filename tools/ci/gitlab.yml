@@ -1,7 +1,7 @@
 # Tests a project's own Raft on GitLab. Copy this file to .gitlab-ci.yml, replace OWNER
 # and REVISION (a commit of raftsim), and set the three RAFT_ variables.
 raftsim:
-  image: debian:12
+  image: gcc:16
   variables:
     # The command that builds your Raft; "true" if there is nothing to build. It also
     # builds an earlier commit in another folder, so it must not install your Raft.

@@ -1,5 +1,5 @@
 # The image for kubernetes.yaml, which says how to build it.
-FROM debian:12
+FROM gcc:16
 WORKDIR /raftsim
 COPY . .
 RUN ./tools/quickstart && ninja -C build tools/raftsim-optimized

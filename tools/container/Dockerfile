@@ -1,6 +1,6 @@
 # This image has raftsim with its kits for Python, Go and native servers, and gdb, git and make.
 # tools/manual/install.md says how to build and use it.
-FROM debian:12
+FROM gcc:16
 COPY . /src/raftsim
 RUN /src/raftsim/tools/dependencies install go hashicorp python native debugger git make && \
     /src/raftsim/tools/install && \
