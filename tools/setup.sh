@@ -90,6 +90,17 @@ has_header() {
     echo "#include <$1>" | gcc -E -
 }
 
+is_at_least() { # VERSION LEAST
+    printf '%s\n' "$2" "$1" | sort -C -V
+}
+
+# The version is the first number that the command prints.
+has_version() { # LEAST COMMAND...
+    least=$1
+    shift
+    is_at_least "$("$@" | sed -n '1s/^[^0-9]*\([0-9.]*\).*/\1/p')" "$least"
+}
+
 has_system_program() {
     command -v "$1" || command -v "/usr/sbin/$1" || command -v "/sbin/$1"
 }
@@ -156,6 +167,18 @@ candidate_of() { # PACKAGE
     say "$candidates" | awk -v name="$1" '$1 == name { print $2; exit }'
 }
 
+is_of_use() { # VERSION VERSIONS
+    case ,$2, in
+    *+,) is_at_least "$1" "${2%+}" ;;
+    *,"$(say "$1" | cut -d. -f1-2)",*) ;;
+    *) false ;;
+    esac
+}
+
+in_words() { # VERSIONS
+    say "$1" | sed 's/,/ or /g; s/+$/ or later/'
+}
+
 # Prints why the distribution cannot supply one of the packages. Fails if it can
 # supply all, or if that is not known yet.
 why_unavailable() { # PACKAGE[=VERSIONS]...
@@ -172,14 +195,10 @@ why_unavailable() { # PACKAGE[=VERSIONS]...
             return
         fi
         case $package in *=*) ;; *) continue ;; esac
-        case ,${package#*=}, in
-        *,"$(say "$version" | cut -d. -f1-2)",*) ;;
-        *)
-            say "the distribution has $name $version, not ${package#*=}" |
-                sed 's/\([0-9]\),\([0-9]\)/\1 or \2/g'
+        if ! is_of_use "$version" "${package#*=}"; then
+            say "the distribution has $name $version, not $(in_words "${package#*=}")"
             return
-            ;;
-        esac
+        fi
     done
     return 1
 }

@@ -434,8 +434,8 @@ A follower that does not take the commit index is at fault itself.
   $ command -v c++ >/dev/null || exit 80
   $ slow; unless_sanitized
   $ cp ../tests/nodes/queued/* . && scenario >s.json
-  $ c++ -std=c++17 -g -shared -fPIC election.cpp -o libelection.so
-  $ CC_OF_CASE=c++ build -std=c++17 -g node.cpp ./libelection.so
+  $ c++ -std=c++23 -g -shared -fPIC election.cpp -o libelection.so
+  $ CC_OF_CASE=c++ build -std=c++23 -g node.cpp ./libelection.so
   $ DEFECT=votes_twice guilty s.json
   votes for N:
   election.cpp, in election::Server::on_request

@@ -92,7 +92,7 @@ done
 
 for cxx in c++ clang++; do
     command -v $cxx >/dev/null || continue
-    for standard in 11 20; do
+    for standard in 11 2b; do
         [ "$(build all $cxx -x c++ -std=c++$standard)" = "$hash" ] ||
             fail "$cxx -std=c++$standard"
     done

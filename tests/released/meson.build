@@ -41,6 +41,7 @@ if has_native and has_cpp
       'storage.cc'),
     include_directories: [top, include_directories('0acb5896/native')],
     dependencies: dependency('threads'),
+    cpp_args: native_standard,
     override_options: native_options,
   )
 endif

@@ -183,7 +183,7 @@ def build_object(source: Path, folder: Path) -> Path:
     built = folder / f"{source.stem}.o"
     if not built.exists():
         folder.mkdir(exist_ok=True)
-        call(*compiler("CC", "cc"), "-std=c11", "-O1", "-fPIC", f"-I{folder}", f"-I{TOP}",
+        call(*compiler("CC", "cc"), "-std=c2x", "-O1", "-fPIC", f"-I{folder}", f"-I{TOP}",
              "-fno-semantic-interposition", "-Dsim_raft_node_type=raftsim_node_type",
              "-c", source, "-o", built)
     return built
@@ -213,7 +213,7 @@ def build_native(file: Path, switch: str) -> str:
         (file.parent / "raftsim").mkdir(exist_ok=True)
         shutil.copy(TOP / "tools/nodes/native/native.h", file.parent / "raftsim")
         glue = ["glue.cc"] if program.name == "server" else []
-        call(*compiler("CXX", "c++"), "-std=c++17", "-pthread", "-I.", "-I../../..",
+        call(*compiler("CXX", "c++"), "-std=c++2b", "-pthread", "-I.", "-I../../..",
              f"{program.name}.cc", *glue, "raft.cc", "storage.cc", "connection.cc",
              "-o", program, cwd=file.parent)
     if not switch:

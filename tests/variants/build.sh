@@ -17,5 +17,5 @@ cp "$source"/tests/nodes/tick_* "$room/tests/nodes"
     echo "$patch: does not fit tests/nodes any more" >&2
     exit 1
 }
-"$@" -std=c11 -O1 -shared -fPIC -I "$source" "$room"/tests/nodes/tick_*.c \
+"$@" -std=c2x -O1 -shared -fPIC -I "$source" "$room"/tests/nodes/tick_*.c \
     -o "$output"

@@ -7,7 +7,9 @@ endforeach
 run_command('ln', '-sfn', source / 'tools/nodes/native',
   meson.current_build_dir() / 'raftsim', check: true)
 
-native_options = ['cpp_std=c++17', 'b_coverage=false', 'optimization=1', 'debug=false']
+# C++23, which Meson 1.0 lacks as a value of cpp_std.
+native_standard = '-std=c++2b'
+native_options = ['b_coverage=false', 'optimization=1', 'debug=false']
 native_server = executable('server',
   'connection.cc',
   'glue.cc',
@@ -16,6 +18,7 @@ native_server = executable('server',
   'storage.cc',
   include_directories: top,
   dependencies: dependency('threads'),
+  cpp_args: native_standard,
   override_options: native_options,
 )
 native_programs += native_server
@@ -24,6 +27,7 @@ native_programs += executable('service', 'service.cc',
   objects: native_server.extract_objects('connection.cc', 'glue.cc', 'raft.cc', 'storage.cc'),
   include_directories: top,
   dependencies: dependency('threads'),
+  cpp_args: native_standard,
   override_options: native_options,
 )
 
@@ -31,11 +35,13 @@ native_programs += executable('changing', 'changing.cc',
   objects: native_server.extract_objects('connection.cc', 'raft.cc', 'storage.cc'),
   include_directories: top,
   dependencies: dependency('threads'),
+  cpp_args: native_standard,
   override_options: native_options,
 )
 
 native_programs += executable('tricks', 'tricks.cc',
   dependencies: dependency('threads'),
+  cpp_args: native_standard,
   override_options: native_options,
 )
 

@@ -38,7 +38,7 @@ class Builder:
         self.folder = folder  # the folder that receives the mutants
         self.archive = archive  # the simulator's static library, linked into each
         self.cc = shlex.split(os.environ.get("CC") or "cc")  # the compiler's command
-        self.cc += ["-std=c11", "-O1", "-w", "-fPIC", "-fno-semantic-interposition"]
+        self.cc += ["-std=c2x", "-O1", "-w", "-fPIC", "-fno-semantic-interposition"]
         self.cc += shlex.split(os.environ.get("CFLAGS", ""))
         (folder / "objects").mkdir(parents=True, exist_ok=True)
         sources = [str(path.relative_to(TOP)) for pattern in SOURCES

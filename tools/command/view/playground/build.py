@@ -27,7 +27,7 @@ def main() -> None:
             """Returns the object's path."""
             name = os.path.relpath(source, top).replace(os.sep, "_")
             out = os.path.join(folder, name + ".o")
-            command = [clang, *TARGET, *WARNINGS, "-std=c11", "-D_GNU_SOURCE", f"-I{top}"]
+            command = [clang, *TARGET, *WARNINGS, "-std=c2x", "-D_GNU_SOURCE", f"-I{top}"]
             command += [f'-DRAFTSIM_VERSION="{version}"', "-c", source, "-o", out]
             subprocess.run(command, check=True)
             return out
