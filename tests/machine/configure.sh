@@ -109,4 +109,11 @@ grep -q 'Adapter for libraft *: no: libraft 0\.99 is not supported; install' \
     "$scratch/newer/log" ||
     fail "the summary does not say that libraft 0.99 is not supported"
 
+# --- a compiler that is too old -----------------------------------------------
+
+CC='gcc -U__GNUC__ -D__GNUC__=15' "$meson" setup "$scratch/older" "$source" \
+    >"$scratch/log" 2>&1 && fail "GCC 15 is accepted"
+grep -q 'raftsim needs GCC 16 or later, and this is GCC 15' "$scratch/log" ||
+    fail "the error does not say that GCC 15 is too old"
+
 echo "a subproject is two libraries, a plain build is fast, missing parts are named"

@@ -27,7 +27,7 @@ stand_in() { # PROGRAM
     chmod +x "$MACHINE/bin/$1"
 }
 
-# The distribution has libuv and Meson, and nothing else; SQLite is installed.
+# The distribution has libuv, Meson and Node.js, and nothing else; SQLite is installed.
 stand_in apt-cache <<'END'
 echo "$1" >>"$MACHINE/apt-cache.log"
 [ -e "$MACHINE/lists" ] || exit 0
@@ -35,7 +35,8 @@ case $* in
 'madison meson') echo meson ;;
 policy*libuv1-dev*)
     [ -e "$MACHINE/not-packaged" ] && version='(none)' || version=1:1.44.2-1
-    printf '%s:\n  Candidate: %s\n' libuv1-dev "$version" meson 1.0.1-5
+    printf '%s:\n  Candidate: %s\n' libuv1-dev "$version" meson 1.0.1-5 \
+        nodejs "${NODEJS_PACKAGE:-(none)}"
     ;;
 esac
 END
@@ -117,6 +118,19 @@ says 'the server raftkv: --no-install was given.*apt-get install libuv1-dev$'
 set_up true 0
 says 'the server raftkv: the distribution has no package libuv1-dev'
 [ ! -e "$MACHINE/apt.log" ] || fail "apt-get was called: $(cat "$MACHINE/apt.log")"
+
+# A program that is too old counts as missing. Only a package that is new enough helps.
+stand_in node <<'END'
+echo v9.11.2
+END
+export NODEJS_PACKAGE=18.19.0+dfsg-6
+set_up '' 0 --no-install
+says '.*Node.js: the distribution has nodejs 18.19.0+dfsg-6, not 26 or later$'
+NODEJS_PACKAGE=100.0.0-1
+set_up '' 0 --no-install
+says '.*Node.js: --no-install was given.*apt-get install nodejs$'
+rm "$MACHINE/bin/node"
+unset NODEJS_PACKAGE
 
 # It comes by hand, but the build was told to do without the server.
 : >"$MACHINE/libuv"
