@@ -11,8 +11,8 @@ usage: tests/machine/bare.sh [OPTION...] [RELEASE...]
 
 Make a minimal Debian with debootstrap, from this machine's apt settings, and try
 this tree in it, with what is not committed yet. RELEASE is 12 or 13 (default: both).
-Each part begins with a fresh copy of that system. It needs root or sudo, and 8 GB
-below TMPDIR.
+Each part begins with a fresh copy of that system, and with GCC 16 from conda-forge.
+It needs root or sudo, micromamba, and 8 GB below TMPDIR.
 
 readme     the two commands of the README in their order, with CI=true
 jobs       the jobs of tools/ci from their first line: with an adapter in C, then
@@ -118,8 +118,34 @@ root_installs() { # PACKAGE...
         { tail -n 20 "$scratch/apt" && return 1; }
 }
 
+# Debian 12 and 13 lack GCC 16. This one is told to use the system's headers and
+# libraries, as the one in the image gcc:16 does.
+fetch_gcc() {
+    "$micromamba" create -y -c conda-forge -p "$scratch/gcc" --relocate-prefix /opt/gcc \
+        gcc_impl_linux-64=16 gxx_impl_linux-64=16 || return
+    rm -r "$scratch/gcc/x86_64-conda-linux-gnu/sysroot"
+    for folder_of_specs in "$scratch"/gcc/lib/gcc/*/16*; do
+        printf '*multilib:\n.:../lib:x86_64-linux-gnu ;\n\n' >"$folder_of_specs/conda.specs"
+    done
+}
+
+give_gcc() {
+    root_installs binutils
+    cp -al "$scratch/gcc" "$root/opt/gcc"
+    from=/opt/gcc/bin/x86_64-conda-linux-gnu
+    for program in cc gcc c++ g++; do
+        printf '#!/bin/sh\nexec %s --sysroot=/ "$@"\n' "$from-$program" \
+            >"$root/usr/local/bin/$program"
+        chmod +x "$root/usr/local/bin/$program"
+    done
+    for program in gcc-ar gcov; do
+        ln -s "$from-$program" "$root/usr/local/bin/$program"
+    done
+    rm -rf "$root"/var/lib/apt/lists/*
+}
+
 give_sudo() {
-    root_installs sudo "$@"
+    root_installs sudo
     echo 'user ALL=(ALL) NOPASSWD: ALL' >"$root/etc/sudoers.d/user"
 }
 
@@ -180,6 +206,7 @@ ask_root() { # COMMAND
 
 try_readme() {
     fresh readme
+    give_gcc
     [ "$user" != sudo ] || give_sudo
     case $user in
     root) who=root && put_source "$source" root "/root/$folder" ;;
@@ -195,22 +222,21 @@ try_readme() {
     done
 }
 
-# job github|gitlab [VARIABLE=VALUE...]. GitHub's runners are a user with sudo and
-# git; GitLab's are root in an image.
+# job github|gitlab [VARIABLE=VALUE...]. Both run as root in an image. On GitHub, it
+# has to have git.
 job() {
     service=$1
     fresh "$service-$#"
     "$(python_with yaml)" tests/machine/jobs.py "$@" RAFT_RUNS=120 >"$given/job.sh"
-    runner=root
+    give_gcc
     if [ "$service" = github ]; then
-        runner=user
-        give_sudo git
+        root_installs git
         put_source archive user /opt/action
     fi
     install -d -m 777 "$given/cache-$codename-$service"
     began=$(seconds)
     # shellcheck disable=SC2016  # for the inner shell
-    inside $runner 'cp -R /given/project . && cd project
+    inside root 'cp -R /given/project . && cd project
         export RAFTSIM_URL=file:///given/raftsim.git RAFTSIM_REVISION=$1 \
             RAFTSIM_ACTION=/opt/action JOB_CACHE=/given/cache-$2 JOB_BEFORE=HEAD
         sh /given/job.sh
@@ -232,6 +258,7 @@ try_jobs() {
 
 try_packages() {
     fresh builder
+    give_gcc
     put_source archive root /root/raftsim
     # shellcheck disable=SC2016  # for the inner shell
     inside root 'raftsim/tools/debian/build "/given/packages-$1"' "$codename"
@@ -244,9 +271,11 @@ try_packages() {
 # --- the test -----------------------------------------------------------------
 
 case " $* " in *" -h "* | *" --help "*) usage && exit ;; esac
+micromamba=${MAMBA_EXE:-$(command -v micromamba)} || fail "GCC 16 is fetched with micromamba"
 if [ "$(id -u)" != 0 ]; then
     can_be_root || fail "debootstrap and chroot need root"
-    exec sudo --preserve-env=TMPDIR,RAFTSIM_SEEDS,RAFTSIM_FUZZ_SECONDS \
+    export MAMBA_EXE="$micromamba"
+    exec sudo --preserve-env=MAMBA_EXE,TMPDIR,RAFTSIM_SEEDS,RAFTSIM_FUZZ_SECONDS \
         tests/machine/bare.sh "$@"
 fi
 
@@ -281,6 +310,7 @@ install_for bare git scripts
 require bare git scripts
 has_apt_lists || apt_get update >"$log" 2>&1
 make_given
+fetch_gcc >"$log" 2>&1 || { tail -n 20 "$log" && fail "GCC 16 could not be fetched"; }
 
 for codename in ${codenames:-bookworm trixie}; do
     say "== $codename: debootstrap"
