@@ -57,6 +57,12 @@ Crashes of programs: which are the same cause, and what is shown with them.
   crashed: abort at sites.cc:24|node 1|die
   crashed: abort at sites.cc:25|node 1|die
 
+The runtime of C++ is no part of the server, even if it is linked in and has lines of source.
+
+  $ c++ -g -w -static-libstdc++ -static-libgcc -o sites sites.cc
+  $ starts u; cause --node mine.json
+  crashed: terminate called after throwi... at sites.cc:23|node 1|main
+
 The lines have their steps.
 
   $ starts s; raftsim run idle.json --node mine.json --failures f 2>/dev/null | pick 'In step|printed last|^ *step [0-9]+: '

@@ -15,6 +15,27 @@ struct file_search {
     uintptr_t bias;   /* An address in memory minus that in the file. */
 };
 
+static const char *name_of(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    return slash != NULL ? slash + 1 : path;
+}
+
+/* A compiler may be installed anywhere, so only the name tells. */
+static bool is_runtime_library(const char *path)
+{
+    static const char *const names[] = {
+        "libc.so", "libm.so",  "libpthread",  "libgcc_s", "libstdc++", "libc++",
+        "libasan", "libubsan", "libclang_rt", "ld-linux", "linux-vdso"};
+    const char *name = name_of(path);
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        if (strncmp(name, names[i], strlen(names[i])) == 0) {
+            return strstr(name, ".so") != NULL;
+        }
+    }
+    return false;
+}
+
 bool symbols_is_of_system(const char *path)
 {
     static const char *const beginnings[] = {"/lib/", "/lib32/", "/lib64/",
@@ -23,6 +44,10 @@ bool symbols_is_of_system(const char *path)
                                         "/usr/lib64/",
                                         "/usr/include/",
                                         "/include/c++/",
+                                        "/lib/gcc/",
+                                        "/libgcc/",
+                                        "/libsanitizer/",
+                                        "/libstdc++-v3/",
                                         "/rustc/",
                                         "/rust/deps/",
                                         "/usr/src/rustc",
@@ -51,22 +76,12 @@ bool symbols_is_of_system(const char *path)
             return true;
         }
     }
-    return false;
+    return is_runtime_library(path);
 }
 
 bool symbols_is_runtime(const char *path)
 {
-    static const char *const names[] = {
-        "libc.so", "libm.so",  "libpthread",  "libgcc_s", "libstdc++", "libc++",
-        "libasan", "libubsan", "libclang_rt", "ld-linux", "linux-vdso"};
-    const char *slash = strrchr(path, '/');
-    const char *name = slash != NULL ? slash + 1 : path;
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
-        if (strncmp(name, names[i], strlen(names[i])) == 0) {
-            return true;
-        }
-    }
-    return strcmp(name, "raftsim") == 0;
+    return is_runtime_library(path) || strcmp(name_of(path), "raftsim") == 0;
 }
 
 static struct source_frames look_up(const char *path, uint64_t address)

@@ -33,6 +33,12 @@ Test(names, the_users_files_are_not_the_systems)
     cr_expect(symbols_is_of_system("/usr/include/c++/12/vector"));
     cr_expect(symbols_is_of_system("/src/raftsim/sim/answers.h"));
     cr_expect(symbols_is_of_system("/src/raftsim/sim/library.h"));
+    cr_expect(symbols_is_of_system("/usr/local/lib64/libstdc++.so.6.0.35"));
+    cr_expect(symbols_is_of_system("/opt/gcc/lib/libgcc_s.so.1"));
+    cr_expect(symbols_is_of_system("/opt/lib/gcc/x/16/include/immintrin.h"));
+    cr_expect(symbols_is_of_system("../libstdc++-v3/libsupc++/vterminate.cc"));
+    cr_expect_not(symbols_is_of_system("/usr/local/lib64/libraft.so.3"));
+    cr_expect_not(symbols_is_of_system("/src/libpthread_glue.c"));
     cr_expect_not(symbols_is_of_system("/libraft/src/raft.c"));
     cr_expect_not(symbols_is_of_system("/home/a/lib/raft.c"));
 }
