@@ -86,6 +86,7 @@ A mention of setstate() and seed48() keeps the real generators.
 ## Names of C++ are decoded (all)
 
   $ printf '#include <random>\nstruct Raft { static int count; };\nint Raft::count;\nextern "C" int draw() { Raft::count++; return std::random_device()() / 2; }\n' >d.cc
-  $ build 's/rand()/draw()/' d.cc -lstdc++; with run s.json --double-check 1 | named
+  $ build '1i int draw(void);
+  > s/rand()/draw()/' d.cc -lstdc++; with run s.json --double-check 1 | named
   perhaps because the library uses std::random_device and the static variable 'Raft::count'
   [3]
