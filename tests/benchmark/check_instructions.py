@@ -4,7 +4,7 @@
     check_instructions.py MEASURE BUILD [--update | --quick]
 
 MEASURE is the program of that name in tools/benchmark, BUILD what made it:
-compiler, its major version, optimization and processor, as gcc-12-O2-x86_64.
+compiler, its major version, optimization and processor, as gcc-16-O2-x86_64.
 Callgrind counts two fixed parts of runs, and whole runs of swarms by the command
 raftsim of the same build, from its start to its last line of output. swarm.json
 beside this file stays as release 7f2cc16 had it, to compare revisions by.
