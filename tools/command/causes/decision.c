@@ -56,9 +56,9 @@ static bool fails_alone(const struct finding *finding,
             (finding->result != TEST_DEVIATES || criteria->rules_fail));
 }
 
-/* Returns whether the other build is known to keep the finding's rules. That
- * holds for each place that breaks them, so it does not matter to which of
- * those a run without a place was added. */
+/* Returns whether the other build is known to keep the finding's rules. The
+ * evidence of one place counts for each finding with the same harm and rules,
+ * because a run without a known place may have joined any of them. */
 static bool is_kept_in_other(const struct findings *findings,
                              const struct finding *finding)
 {
