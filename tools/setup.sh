@@ -90,8 +90,9 @@ has_header() {
     echo "#include <$1>" | gcc -E -
 }
 
+# It compares only the numbers that a version begins with.
 is_at_least() { # VERSION LEAST
-    printf '%s\n' "$2" "$1" | sort -C -V
+    printf '%s\n' "$2" "${1%%[!0-9.]*}" | sort -C -V
 }
 
 # The version is the first number that the command prints.

@@ -30,21 +30,21 @@ jobs:
     container:
       image: gcc:16
       options: --init --privileged # some tests make namespaces and trace processes
-      env: # the checkout belongs to another user
-        GIT_CONFIG_COUNT: 1
-        GIT_CONFIG_KEY_0: safe.directory
-        GIT_CONFIG_VALUE_0: /__w/*
     timeout-minutes: 180 # every night, a server is tested for an hour
     steps:
       - uses: actions/checkout@v5.0.0
         with:
           fetch-depth: 0 # the linters ask which files are new
           persist-credentials: false
+      - run: .ci/prepare-image
       # Debian's own Node.js and CMake are too old.
       - uses: actions/setup-node@v7.2.0
         with:
           node-version: 26
       - uses: lukka/get-cmake@v4.5.2
+        with:
+          cmakeVersion: "~4.4.0"
+      - uses: mamba-org/setup-micromamba@v3.2.1
       # A case leaves itself out if a package is missing, so each job gets all of CI's.
       - run: .ci/run --set-up
       - run: .ci/run "$TIER" ${{ matrix.stage }}

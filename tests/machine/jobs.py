@@ -88,7 +88,7 @@ def github_steps(steps, last):
             output = f'"$RUNNER_TEMP/output-{step.get("id", "none")}"'
             script = shlex.quote(expand(step["run"]))
             words = [f'{k}="{expand(v)}"' for k, v in step.get("env", {}).items()]
-            words += [f"GITHUB_OUTPUT={output}", step.get("shell", "bash"), "-ec", script]
+            words += [f"GITHUB_OUTPUT={output}", step.get("shell", "sh"), "-ec", script]
             yield " ".join(words)
         elif action == "OWNER/raftsim/tools/ci":
             yield 'export GITHUB_ACTION_PATH="$RAFTSIM_ACTION/tools/ci"'
@@ -108,7 +108,7 @@ def github(changes, installs):
     workflow = load("github.yml")
     steps = workflow["jobs"]["raftsim"]["steps"]
     if not installs:
-        set_up = re.compile("OWNER|cache|safe.directory")
+        set_up = re.compile("OWNER|cache|Prepare the image")
         steps = [step for step in steps if not set_up.search(str(step))]
     last = []
     yield 'export CI=true GITHUB_ACTIONS=true RUNNER_TEMP="$(mktemp -d)"'

@@ -39,7 +39,7 @@ def main():
         run("tools/dependencies", "list", *words.split())  # It refuses unknown ones.
     workflow = (TOP / ".github/workflows/test.yml").read_text("utf-8")
     commands = set(re.findall(r"\brun: *(\S+)", workflow)) - {"exit"}
-    if commands != {".ci/run", ".ci/stages"}:
+    if commands != {".ci/prepare-image", ".ci/run", ".ci/stages"}:
         problems.append("the workflow has to run the scripts of .ci/, and nothing else")
     print("\n".join(problems) or f"{len(packages)} packages, named in one place")
     return 1 if problems else 0

@@ -21,7 +21,11 @@ jobs:
         with:
           fetch-depth: 0
           persist-credentials: false
-      - run: git config --global --add safe.directory "$PWD"
+      # The Go of this image is gccgo, which is too old, and would hide another one.
+      - name: Prepare the image
+        run: |
+          rm -f /usr/local/bin/go /usr/local/bin/gofmt
+          git config --global --add safe.directory "$PWD"
       - uses: OWNER/raftsim/tools/ci@REVISION
       # These two steps keep what Go has compiled. Other languages do not need them.
       - run: mkdir -p ~/.cache/go-build

@@ -20,6 +20,8 @@ raftsim:
     paths: [.raftsim-cache]
     when: always
   before_script:
+    # The Go of this image is gccgo, which is too old, and would hide another one.
+    - rm -f /usr/local/bin/go /usr/local/bin/gofmt
     - apt-get update
     - apt-get install -y --no-install-recommends ca-certificates git
     - git clone https://github.com/OWNER/raftsim /tmp/raftsim
