@@ -7,7 +7,6 @@ raftsim.pc on the PKG_CONFIG_PATH.
 """
 
 import re
-import shutil
 import subprocess
 import sys
 import tempfile
@@ -15,7 +14,8 @@ from pathlib import Path
 
 from pages import examples
 
-PAGE = Path(__file__).resolve().parents[2] / "tools/manual/adapters.md"
+TOP = Path(__file__).resolve().parents[2]
+PAGE = TOP / "tools/manual/adapters.md"
 TITLE = "## In your library's own tests\n"
 FILE_BY_LANGUAGE = {"meson": "meson.build", "cmake": "CMakeLists.txt"}
 
@@ -54,11 +54,18 @@ def check(section: str, tool: str, folder: Path, has_bug: bool) -> None:
         sys.exit(f"{tool}: no failure is saved")
 
 
+def is_missing(package: str) -> bool:
+    """Returns whether the machine lacks what tools/dependencies.txt asks of it."""
+    script = ". tools/setup.sh && missing_of command cmake"
+    rows = subprocess.check_output(["sh", "-c", script], cwd=TOP, text=True).split()
+    return package in [row.partition("=")[0] for row in rows]
+
+
 def main() -> None:
     section = PAGE.read_text("utf-8").partition(TITLE)[2].partition("\n## ")[0]
     for tool in PATTERNS_BY_TOOL:
-        if shutil.which(tool) is None:
-            print(f"left out: the example for {tool}: it is not installed")
+        if is_missing(tool):
+            print(f"left out: the example for {tool}: it is not installed, or too old")
             continue
         for has_bug in False, True:
             with tempfile.TemporaryDirectory() as folder:
