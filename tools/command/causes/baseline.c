@@ -136,6 +136,7 @@ static const struct baseline_entry *entry_of(const struct baseline *baseline,
 enum finding_standing baseline_standing(const struct baseline *baseline,
                                         const struct finding *finding)
 {
+    assert(baseline->entries != NULL || baseline->n_entries == 0);
     if (entry_of(baseline, finding) != NULL) {
         return STANDING_KNOWN;
     }

@@ -396,7 +396,10 @@ static bool run_seeds(struct experiment *self, struct plan_item item,
 {
     item.request.seeds.range = seeds;
     self->round = round;
-    return item.path != NULL && run_items(self, &item, 1, is_of_other_build);
+    bool good =
+        item.path != NULL && run_items(self, &item, 1, is_of_other_build);
+    self->round = NULL;
+    return good;
 }
 
 /* --- both builds on the same seeds ---------------------------------------- */
@@ -522,7 +525,6 @@ static bool search_other_build(struct experiment *self, struct finding *finding)
     self->finding = finding;
     struct own_scenario own = own_scenario(self);
     own.seeds.first += finding->other.own.seeds;
-    self->round = NULL;
     if (own.seeds.first <= own.seeds.last &&
         !run_seeds(self, own.item, own.seeds, true, NULL)) {
         return false;
