@@ -37,10 +37,34 @@ Test(names, the_users_files_are_not_the_systems)
     cr_expect(symbols_is_of_system("/opt/gcc/lib/libgcc_s.so.1"));
     cr_expect(symbols_is_of_system("/opt/lib/gcc/x/16/include/immintrin.h"));
     cr_expect(symbols_is_of_system("../libstdc++-v3/libsupc++/vterminate.cc"));
+    cr_expect(symbols_is_of_system("/opt/gcc/lib/libatomic.so.1"));
+    cr_expect(symbols_is_of_system("../../../libgomp/team.c"));
     cr_expect_not(symbols_is_of_system("/usr/local/lib64/libraft.so.3"));
     cr_expect_not(symbols_is_of_system("/src/libpthread_glue.c"));
     cr_expect_not(symbols_is_of_system("/libraft/src/raft.c"));
     cr_expect_not(symbols_is_of_system("/home/a/lib/raft.c"));
+}
+
+Test(names, a_library_is_no_runtime_for_beginning_like_one)
+{
+    static const char *const runtimes[] = {
+        "/opt/lib/libpthread.so.0",
+        "/opt/lib/libpthread-2.31.so",
+        "/opt/lib/libgcc_s-16-20260501.so.1",
+        "/opt/lib/libc++abi.so.1",
+        "/opt/lib/libclang_rt.asan-x86_64.so",
+        "/opt/lib/ld-linux-aarch64.so.1",
+        "linux-vdso.so.1"};
+    static const char *const others[] = {"./libpthread_glue.so",
+                                         "/src/libpthreadpool.so.1",
+                                         "libasana.so", "/src/libc++raft.so"};
+    for (size_t i = 0; i < sizeof runtimes / sizeof *runtimes; i++) {
+        cr_expect(symbols_is_runtime(runtimes[i]), "%s", runtimes[i]);
+    }
+    for (size_t i = 0; i < sizeof others / sizeof *others; i++) {
+        cr_expect_not(symbols_is_runtime(others[i]), "%s", others[i]);
+        cr_expect_not(symbols_is_of_system(others[i]), "%s", others[i]);
+    }
 }
 
 Test(names, a_file_that_cannot_be_read_has_one_empty_frame)
