@@ -95,11 +95,12 @@ is_at_least() { # VERSION LEAST
     printf '%s\n' "$2" "${1%%[!0-9.]*}" | sort -C -V
 }
 
-# The version is the first number that the command prints.
+# The version is the first number that the command prints. It has to have a dot, because
+# gccgo may print only "go version unknown linux/amd64".
 has_version() { # LEAST COMMAND...
     least=$1
     shift
-    is_at_least "$("$@" | sed -n '1s/^[^0-9]*\([0-9.]*\).*/\1/p')" "$least"
+    is_at_least "$("$@" | sed -n '1s/^[^0-9]*\([0-9]*\.[0-9.]*\).*/\1/p')" "$least"
 }
 
 has_system_program() {

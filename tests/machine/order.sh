@@ -129,6 +129,11 @@ says '.*Node.js: the distribution has nodejs 18.19.0+dfsg-6, not 26 or later$'
 NODEJS_PACKAGE=100.0.0-1
 set_up '' 0 --no-install
 says '.*Node.js: --no-install was given.*apt-get install nodejs$'
+stand_in node <<'END'
+echo version unknown linux/amd64
+END
+set_up '' 0 --no-install
+says '.*Node.js: --no-install was given.*apt-get install nodejs$'
 rm "$MACHINE/bin/node"
 unset NODEJS_PACKAGE
 
