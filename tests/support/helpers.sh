@@ -128,9 +128,11 @@ has_worked() { # PID
     awk '{ exit $14 + $15 < 10 }' "/proc/$1/stat"
 }
 
-# Removes the lines about progress, which appear only on a slow machine.
+# Removes the lines about progress, which appear only on a slow machine. The note on the
+# pace may be wrapped, and ends with a full stop.
 without_progress() {
-    sed '\|/s, |d; /^raftsim: still running: /d'
+    sed -e '\|/s, |d; /^raftsim: still running: /d' \
+        -e '/^At this pace, /{:more; /\.$/d; N; b more}'
 }
 
 # Leaves a case out under sanitizers. They need more address space than a limit would

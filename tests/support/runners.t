@@ -45,6 +45,26 @@ The runner of transcripts and the checker of generated blocks fail when they sho
   Synthesis: Tested: 3 | Passing: 1
   [1]
 
+## The note on a slow pace is ignored up to its last line, and no further
+
+  $ cat >said <<'END'
+  > At this pace, the 45 required runs take about 3 minutes.
+  > First.
+  > At this pace, the 60 required runs take about 10 minutes. A run spends 90% of
+  > its time on 7 starts of a node. Anything that shortens a start helps most.
+  > Second.
+  > END
+  $ without_progress <said | paste -s -d ' '
+  First. Second.
+  $ transcript <<END
+  > ## pace
+  > |$ cat $PWD/said
+  > |First.
+  > |Second.
+  > END
+  $ run x.t | pick Synthesis
+  Synthesis: Tested: 1 | Passing: 1
+
 ## A transcript that tests nothing fails
 
   $ printf '## a\n  $ exit 80\n' >x.t; run x.t

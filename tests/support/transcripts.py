@@ -55,6 +55,7 @@ EXIT_CODE = re.compile(rb"  \[\d+\]$")
 PROGRESS = re.compile(
     rb"  raftsim: (.* runs?, [\d.]+/s, \d+ failed(, \d+ to compare)?|still running: .*)$"
 )
+PACE = re.compile(rb"^  At this pace, .*?\.\n", re.MULTILINE | re.DOTALL)
 PYTHON_OF_KIT = (3, 11)  # the oldest that the Python kit supports
 # This limit is for a case that hangs. Under sanitizers, a case can need four minutes of
 # processor time, and it shares the processors with several others.
@@ -164,6 +165,7 @@ def run(case: Case, build: Path) -> Outcome | None:
         return None
     if came[-len(END_MARKER) :] != END_MARKER:
         return Outcome(came, False)
+    came = PACE.sub(b"", b"".join(came)).splitlines(keepends=True)
     came = [line for line in came if not PROGRESS.match(line)]
     lines = []
     pairs = zip(split_at_commands(written), split_at_commands(came))
