@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Compares what the screens of failed runs state with their traces.
 
-Usage: test_screens.py [--seeds N] RAFTSIM SOURCE MUTANTS
+Usage: test_screens.py [--seeds N] RAFTSIM SOURCE [MUTANTS]
 
 It takes the tables from `run` and `explain`, and from "in_the_way" and "clue" in JSON.
 To show that the comparison can fail, it also changes each number of some tables.
@@ -205,12 +205,18 @@ def is_available(raftsim, node):
 def list_cases(options, faults):
     runs = [[options.raftsim, *arguments] for arguments in SHIPPED]
     for node in (name.format(source=options.source) for name in NODES):
-        if is_available(options.raftsim, node):
+        if node == "libraft" and os.environ.get("SANITIZES"):
+            # The full disk shows its defect libraft/dies/failed-writes.
+            print("left out: the screens of libraft: a sanitizer would report its crash")
+        elif is_available(options.raftsim, node):
             runs.append([options.raftsim, faults, f"--node={node}"])
         else:
             print(f"left out: the screens of {node}: it is not built")
-    for name, scenario in MUTANTS:
-        runs.append([f"{options.mutants}/raftsim-{name}", scenario, "--portable"])
+    if options.mutants is None:
+        print("left out: the screens of the mutants: they are not built")
+    else:
+        for name, scenario in MUTANTS:
+            runs.append([f"{options.mutants}/raftsim-{name}", scenario, "--portable"])
     return [
         [*run, f"--seed={seed}"] for seed in range(1, options.seeds + 1) for run in runs
     ]
@@ -219,8 +225,9 @@ def list_cases(options, faults):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--seeds", type=int, default=3)
-    for name in "raftsim", "source", "mutants":
+    for name in "raftsim", "source":
         parser.add_argument(name, type=os.path.abspath)
+    parser.add_argument("mutants", type=os.path.abspath, nargs="?")
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder, ProcessPoolExecutor() as pool:
         faults = Path(folder, "faults.json")
