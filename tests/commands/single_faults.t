@@ -98,6 +98,9 @@ A commit that changes the timing does not make it new.
 
 ## Figure 8 gets a backlog that is larger than the Raft's batch (all)
 
+Under sanitizers, a run with the larger batch can take so long that it would count as a hang.
+
+  $ export RAFTSIM_STEP_SECONDS=600
   $ any_term='s/if (raft->log\[index\].term == raft->term) {/if (1) {/'
   $ for size in 256 1000; do
   >   build $size "$any_term; s/MAX_ENTRIES 64/MAX_ENTRIES $size/"
