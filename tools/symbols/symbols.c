@@ -25,10 +25,10 @@ static const char *name_of(const char *path)
 static bool is_runtime_library(const char *path)
 {
     static const char *const names[] = {
-        "libc.so",      "libm.so",    "libpthread.so", "libpthread-2.",
-        "libgcc_s.so",  "libgcc_s-",  "libstdc++.so",  "libc++.so",
-        "libc++abi.so", "libasan.so", "libubsan.so",   "libclang_rt.",
-        "ld-linux",     "linux-vdso"};
+        "libc.so",    "libm.so",     "libpthread.so", "libpthread-2.",
+        "libgcc_s",   "libstdc++",   "libc++.so",     "libc++abi.so",
+        "libasan.so", "libubsan.so", "libclang_rt.",  "ld-linux",
+        "linux-vdso"};
     const char *name = name_of(path);
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
         if (strncmp(name, names[i], strlen(names[i])) == 0) {

@@ -51,6 +51,7 @@ Test(names, a_library_is_no_runtime_for_beginning_like_one)
         "/opt/lib/libpthread.so.0",
         "/opt/lib/libpthread-2.31.so",
         "/opt/lib/libgcc_s-16-20260501.so.1",
+        "/opt/lib/libstdc++-1a2b3c4d.so.6",
         "/opt/lib/libc++abi.so.1",
         "/opt/lib/libclang_rt.asan-x86_64.so",
         "/opt/lib/ld-linux-aarch64.so.1",
