@@ -100,7 +100,7 @@ A commit that changes the timing does not make it new.
 
 Under sanitizers, a run with the larger batch can take so long that it would count as a hang.
 
-  $ export RAFTSIM_STEP_SECONDS=600
+  $ [ -z "${SANITIZES-}" ] || export RAFTSIM_STEP_SECONDS=600
   $ any_term='s/if (raft->log\[index\].term == raft->term) {/if (1) {/'
   $ for size in 256 1000; do
   >   build $size "$any_term; s/MAX_ENTRIES 64/MAX_ENTRIES $size/"
