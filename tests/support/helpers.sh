@@ -129,10 +129,12 @@ has_worked() { # PID
 }
 
 # Removes the lines about progress, which appear only on a slow machine. The note on the
-# pace may be wrapped, and ends with a full stop.
+# pace is wrapped, so each of its sentences may begin a line.
 without_progress() {
-    sed -e '\|/s, |d; /^raftsim: still running: /d' \
-        -e '/^At this pace, /{:more; /\.$/d; N; b more}'
+    local pace='At this pace,|Anything that shortens|A thread (that )?polls'
+    pace+='|Unless the machine is busy,|Fewer messages help'
+    sed -E -e '\|/s, |d; /^raftsim: still running: /d' \
+        -e "/^($pace) /"'{:more; /\.$/d; N; b more}'
 }
 
 # Leaves a case out under sanitizers. They need more address space than a limit would

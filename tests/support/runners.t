@@ -52,6 +52,9 @@ The runner of transcripts and the checker of generated blocks fail when they sho
   > First.
   > At this pace, the 60 required runs take about 10 minutes. A run spends 90% of
   > its time on 7 starts of a node. Anything that shortens a start helps most.
+  > At this pace, the 45 required runs take about 3 minutes. A run spends 49% of its
+  > time on 45 starts of a node; 49% of its time on 4500 steps of over 2 ms.
+  > Anything that shortens a start helps most.
   > Second.
   > END
   $ without_progress <said | paste -s -d ' '

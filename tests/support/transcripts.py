@@ -55,7 +55,11 @@ EXIT_CODE = re.compile(rb"  \[\d+\]$")
 PROGRESS = re.compile(
     rb"  raftsim: (.* runs?, [\d.]+/s, \d+ failed(, \d+ to compare)?|still running: .*)$"
 )
-PACE = re.compile(rb"^  At this pace, .*?\.\n", re.MULTILINE | re.DOTALL)
+PACE = re.compile(  # see without_progress in helpers.sh
+    rb"^  (At this pace,|Anything that shortens|A thread (that )?polls"
+    rb"|Unless the machine is busy,|Fewer messages help) .*?\.\n",
+    re.MULTILINE | re.DOTALL,
+)
 PYTHON_OF_KIT = (3, 11)  # the oldest that the Python kit supports
 # This limit is for a case that hangs. Under sanitizers, a case can need four minutes of
 # processor time, and it shares the processors with several others.
