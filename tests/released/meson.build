@@ -74,6 +74,13 @@ test('released_1_3', cram, args: [transcripts, files('f2c8f40b.t')],
   timeout: 900,
 )
 
+test('released_1_4', cram, args: [transcripts, files('491bc0e6.t')],
+  depends: command_needs,
+  env: transcript_environment,
+  suite: ['released', 'slower'],
+  timeout: 900,
+)
+
 test('released_baselines', cram, args: [transcripts, files('baselines.t')],
   depends: command_needs,
   env: transcript_environment,
