@@ -11,7 +11,7 @@ if criterion.found()
 endif
 
 foreach name : ['server', 'server_clients', 'server_folders', 'server_limits',
-    'server_pipelines']
+    'server_pipelines', 'server_users']
   test(name, name == 'server_clients' ? python_with.get('redis', python) : python,
     args: [files('test_' + name + '.py'), raftkv],
     suite: 'server',

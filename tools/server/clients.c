@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "tools/server/members.h"
+#include "tools/server/owner.h"
 #include "tools/server/server.h"
 
 /* So many bytes are read while earlier requests wait for the cluster. */
@@ -245,6 +246,23 @@ void clients_add(struct server *server, int socket)
     }
 }
 
+/* Takes over a new socket. Another user's is closed before anything is read,
+ * so that it takes no client's place. */
+static void admit(struct server *server, int socket)
+{
+    const char *problem = server->trusts_network ? NULL : owner_check(socket);
+    if (problem == NULL) {
+        clients_add(server, socket);
+        return;
+    }
+
+    struct buffer reply = {0};
+    resp_error(&reply, "ERR %s", problem);
+    send(socket, reply.bytes, reply.size, MSG_NOSIGNAL);
+    buffer_free(&reply);
+    close(socket);
+}
+
 static void on_connection(uv_poll_t *listener, int status, int events)
 {
     struct server *server = listener->data;
@@ -259,7 +277,7 @@ static void on_connection(uv_poll_t *listener, int status, int events)
             }
             return;
         }
-        clients_add(server, socket);
+        admit(server, socket);
     }
 }
 

@@ -18,6 +18,7 @@ raftkv_server = raftkv_machine + files(
   'leader.c',
   'members.c',
   'node.c',
+  'owner.c',
   'peers.c',
   'queue.c',
   'reads.c',

@@ -11,6 +11,7 @@
 #include "raft/bytes.h"
 #include "tools/server/addresses.h"
 #include "tools/server/members.h"
+#include "tools/server/owner.h"
 #include "tools/server/server.h"
 
 /* The version of the protocol between servers. */
@@ -94,6 +95,21 @@ static void on_room(uv_handle_t *handle, size_t suggested, uv_buf_t *room)
                         (unsigned)(sizeof link->room - 1 - link->n_read));
 }
 
+/* Another user can listen at the loopback port of a server that is down.
+ * Returns why the link must not be used, or NULL. */
+static const char *check_listener(const struct peers_link *link)
+{
+    struct sockaddr_storage address;
+    uv_os_fd_t socket = -1;
+    if (link->server->trusts_network ||
+        (address_parse(link->peer->address, &address) &&
+         !address_is_loopback(&address))) {
+        return NULL;
+    }
+    uv_fileno((const uv_handle_t *)&link->tcp, &socket);
+    return owner_check(socket);
+}
+
 /* The other server sends +OK or an error, and nothing more. */
 static void on_read(uv_stream_t *stream, ssize_t size, const uv_buf_t *room)
 {
@@ -113,7 +129,10 @@ static void on_read(uv_stream_t *stream, ssize_t size, const uv_buf_t *room)
         return;
     }
     *end = '\0';
-    if (strncmp(link->room, "-GONE", 5) == 0) {
+    const char *problem = check_listener(link);
+    if (problem != NULL) {
+        cut(link, problem);
+    } else if (strncmp(link->room, "-GONE", 5) == 0) {
         cut(link, link->room + 1);
         server_end(link->server);
     } else if (strcmp(link->room, "+OK") != 0) {

@@ -21,7 +21,7 @@ struct options {
     const char *listen;    /* address to listen at, or NULL */
     const char *advertise; /* address for other servers, or NULL */
     bool is_new;           /* --new: found a cluster */
-    bool trusts_network;   /* may listen beyond the loopback interface */
+    bool trusts_network;   /* any user and machine may connect */
 };
 
 static int read_options(int argc, char **argv, struct options *options)
@@ -202,6 +202,7 @@ int command_serve(int argc, char **argv)
         return code;
     }
     int socket = -1;
+    server.trusts_network = options.trusts_network;
     inspect_begin(&server);
     code = prepare(&server.folder, &options, &server.metadata, &socket);
     return code == 0 ? server_run(&server, socket) : code;

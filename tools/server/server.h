@@ -43,6 +43,7 @@ struct server {
     uv_loop_t loop;
     struct folder folder;           /* the data directory */
     struct table_metadata metadata; /* its ids and addresses, as stored */
+    bool trusts_network;            /* any user and machine may connect */
 
     /* `raft` and `store` are NULL from a disk failure until the restart. */
     struct raft *raft;
