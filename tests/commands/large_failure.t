@@ -8,6 +8,31 @@ Saved failures are read back, however long the run was.
   $ python3 -c 'import json; f = json.load(open("f/long-1.json")); print(f["steps"] > 25000, f["faults"][0][:23], f["last_steps"][-1][:5])'
   True [   1.000000] -- crash: [  40
 
+## A pipe or a device is read only up to the limit of a scenario
+
+The writer gets to the end of its 20 MB only if all of them are read.
+
+  $ long() { head -c 20000000 /dev/zero | tr '\0' ' ' && touch all-read; }
+  $ for command in run check explain view shrink 'sweep --seeds 1..1'; do
+  >     long | raftsim $command - 2>&1 | pick -o 'a scenario may have 16 MiB'
+  > done | uniq -c
+        6 a scenario may have 16 MiB
+  [2]
+  $ raftsim run <(long) 2>&1 | pick -o 'may have 16 MiB'
+  may have 16 MiB
+  [2]
+  $ test ! -e all-read
+  $ refused raftsim explain /dev/zero | pick -o 'may have 16 MiB'
+  may have 16 MiB
+
+A saved failure may be longer.
+
+  $ echo '{"duration": "1s", "expect": {"elections_at_least": 9}}' >s.json; raftsim run s.json --failures f >out
+  [1]
+  $ { cat f/s-1.json; long; } | raftsim explain - | pick -o 'elections_at_least 9'
+  elections_at_least 9
+  [1]
+
 ## A failure of more than 8 MiB is replayed and explained (all)
 
   $ slow

@@ -87,15 +87,20 @@ static uint32_t count_shown(const struct sim_scenario_problems *problems)
     return problems->count > MAX_PROBLEMS + 1 ? MAX_PROBLEMS : problems->count;
 }
 
+static void print_read_error(const char *path, int error)
+{
+    complain("%s: %s", input_name(path),
+             error == EFBIG    ? SIM_JSON_TOO_LARGE
+             : error == ENOMEM ? NO_MEMORY
+                               : strerror(error));
+}
+
 char *input_read_any(const char *path, size_t *size)
 {
     char *text = text_file_read(path, size);
     int error = errno;
     if (text == NULL) {
-        complain("%s: %s", input_name(path),
-                 error == EFBIG    ? SIM_JSON_TOO_LARGE
-                 : error == ENOMEM ? NO_MEMORY
-                                   : strerror(error));
+        print_read_error(path, error);
     }
     errno = error;
     return text;
@@ -143,11 +148,18 @@ cJSON *input_tree(const char *path, const char *text, size_t size)
     return tree;
 }
 
+static void print_scenario_limits(const char *path)
+{
+    complain("%s: the file is too large: a scenario may have %u MiB and %u "
+             "values; for a saved failure, use 'raftsim replay'",
+             input_name(path), INPUT_SCENARIO_MIB, INPUT_SCENARIO_VALUES);
+}
+
 bool input_check_size(const char *path, const char *text, uint64_t size)
 {
     size_t n_values = 0; /* One of these bytes precedes each. */
     bool in_string = false;
-    bool may_have_more = text != NULL && size > INPUT_SCENARIO_VALUES;
+    bool may_have_more = size > INPUT_SCENARIO_VALUES;
     for (size_t i = 0; may_have_more && i < size; i++) {
         in_string = in_string != (text[i] == '"');
         n_values += !in_string && strchr(",[{", text[i]) != NULL;
@@ -156,26 +168,46 @@ bool input_check_size(const char *path, const char *text, uint64_t size)
     if (size <= INPUT_SCENARIO_MIB << 20 && n_values <= INPUT_SCENARIO_VALUES) {
         return true;
     }
-    complain("%s: the file is too large: a scenario may have %u MiB and %u "
-             "values; for a saved failure, use 'raftsim replay'",
-             input_name(path), INPUT_SCENARIO_MIB, INPUT_SCENARIO_VALUES);
+    print_scenario_limits(path);
     errno = EFBIG;
     return false;
 }
 
+static char *read_scenario(const char *path, text_file_may_go_on *may_go_on,
+                           size_t *size)
+{
+    char *text =
+        text_file_read_at_most(path, INPUT_SCENARIO_MIB << 20, may_go_on, size);
+    int error = errno;
+    if (text != NULL) {
+        return text;
+    }
+
+    if (error == EFBIG) {
+        print_scenario_limits(path);
+    } else {
+        print_read_error(path, error);
+    }
+    if (error == ENOENT) {
+        shipped_suggest(path);
+    }
+    errno = error;
+    return NULL;
+}
+
 char *input_read(const char *path, size_t *size)
 {
-    struct stat file;
-    if (stat(path, &file) == 0 &&
-        !input_check_size(path, NULL, (uint64_t)file.st_size)) {
-        return NULL;
-    }
-    char *text = input_read_any(path, size);
-    if (text == NULL && errno == ENOENT) {
-        shipped_suggest(path);
-        errno = ENOENT;
-    }
-    return text;
+    return read_scenario(path, NULL, size);
+}
+
+static bool is_saved_failure(const char *head, size_t size)
+{
+    return file_kind_of(head, size) == FILE_FAILURE;
+}
+
+char *input_read_scenario_or_failure(const char *path, size_t *size)
+{
+    return read_scenario(path, is_saved_failure, size);
 }
 
 struct sim_scenario *input_parse_quietly(const char *text, size_t size,

@@ -22,12 +22,14 @@ struct sim_scenario *input_scenario(const char *path, const uint64_t *seed);
 /* Returns a scenario file's `*size` bytes and a zero, to be freed; or NULL and
  * errno, after printing why. A file above INPUT_SCENARIO_MIB is refused. */
 char *input_read(const char *path, size_t *size);
+/* Does the same for a file that may be a saved failure, which may be larger. */
+char *input_read_scenario_or_failure(const char *path, size_t *size);
 /* Parses `text`, read from `path`, as input_scenario() does. */
 struct sim_scenario *input_parse(const char *path, const char *text,
                                  size_t size, const uint64_t *seed);
 
 /* Returns whether a scenario is within these limits on size and JSON values,
- * and prints them if not. With a NULL `text`, it checks only the size. */
+ * and prints them if not. */
 #define INPUT_SCENARIO_MIB 16u
 #define INPUT_SCENARIO_VALUES 200000u
 bool input_check_size(const char *path, const char *text, uint64_t size);

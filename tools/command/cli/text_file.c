@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 
 #include "sim/base/json.h"
+#include "sim/base/numbers.h"
 #include "sim/base/utf8.h"
 
 /* A stream, whose size is not known, gets this much room at first. */
@@ -20,15 +21,17 @@ static char *give_up(char *text, int error)
 }
 
 /* A regular file that is too large is refused before it takes any memory. */
-static char *read_all(FILE *stream, size_t *size)
+static char *read_all(FILE *stream, uint64_t max_bytes,
+                      text_file_may_go_on *may_go_on, size_t *size)
 {
     struct stat file;
     uint64_t room = FIRST_ROOM;
     char *text = NULL;
     if (fstat(fileno(stream), &file) == 0 && S_ISREG(file.st_mode)) {
         room = (uint64_t)file.st_size + 1;
+        max_bytes = may_go_on != NULL ? SIM_JSON_MAX_BYTES : max_bytes;
     }
-    for (*size = 0; room - 1 <= SIM_JSON_MAX_BYTES;) {
+    for (*size = 0; room - 1 <= max_bytes;) {
         char *larger = realloc(text, (size_t)room);
         if (larger == NULL) {
             return give_up(text, ENOMEM);
@@ -42,10 +45,11 @@ static char *read_all(FILE *stream, size_t *size)
             text[*size] = '\0';
             return text;
         }
+        if (room > max_bytes && may_go_on != NULL && may_go_on(text, *size)) {
+            max_bytes = SIM_JSON_MAX_BYTES;
+        }
         /* The last room is one byte more than the limit. */
-        room = room <= SIM_JSON_MAX_BYTES && 2 * room > SIM_JSON_MAX_BYTES
-                   ? (uint64_t)SIM_JSON_MAX_BYTES + 1
-                   : 2 * room;
+        room = room <= max_bytes ? sim_min(2 * room, max_bytes + 1) : 2 * room;
     }
     return give_up(text, EFBIG);
 }
@@ -100,11 +104,17 @@ static char *from_utf16(char *text, size_t *size)
 
 char *text_file_read(const char *path, size_t *size)
 {
+    return text_file_read_at_most(path, SIM_JSON_MAX_BYTES, NULL, size);
+}
+
+char *text_file_read_at_most(const char *path, size_t max_bytes,
+                             text_file_may_go_on *may_go_on, size_t *size)
+{
     FILE *stream = strcmp(path, "-") == 0 ? stdin : fopen(path, "rb");
     if (stream == NULL) {
         return NULL;
     }
-    char *text = read_all(stream, size);
+    char *text = read_all(stream, max_bytes, may_go_on, size);
     int error = errno;
     if (stream != stdin) {
         fclose(stream);

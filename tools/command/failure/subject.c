@@ -1,6 +1,5 @@
 #include "tools/command/failure/subject.h"
 
-#include <errno.h>
 #include <stdlib.h>
 
 #include "sim/scenario/scenario.h"
@@ -46,11 +45,8 @@ enum exit_code subject_read(struct subject *subject,
     simulation->explain = true;
     subject->program = line->program;
     subject->path = shipped_find(line->operands[0]);
-    char *bytes = input_read_any(subject->path, &text.size);
+    char *bytes = input_read_scenario_or_failure(subject->path, &text.size);
     if (bytes == NULL) {
-        if (errno == ENOENT) {
-            shipped_suggest(subject->path);
-        }
         return EXIT_BAD_INPUT;
     }
     text.bytes = bytes;

@@ -304,7 +304,7 @@ static enum exit_code load_failure_or_scenario(struct shrinker *command,
                                                const char *path)
 {
     struct input_text text;
-    char *bytes = input_read_any(path, &text.size);
+    char *bytes = input_read_scenario_or_failure(path, &text.size);
     enum exit_code code = EXIT_BAD_INPUT;
     if (bytes == NULL) {
         return code;
