@@ -267,6 +267,16 @@ class TestServer(Case):
         cluster.servers[1].start()
         self.assertEqual(clients[0]("INCR", "n"), 1)
 
+    def test_a_transaction_that_needs_watch_is_discarded(self):
+        client = self.enter(Client(self.cluster(1).servers[0].port))
+        transaction = [("MULTI",), ("INCR", "n"), ("EXEC",)]
+        answers = client.pipeline([("WATCH", "n"), *transaction])
+        self.assertRegex(str(answers[0]), "^ERR WATCH is not supported")
+        self.assertRegex(str(answers[-1]), "^EXECABORT")
+        self.assertEqual(client.pipeline(transaction)[-1], [1])
+        answers = client.pipeline([("WATCH", "n"), ("UNWATCH",), *transaction])
+        self.assertEqual(answers[-1], [2])
+
     def test_other_machines_are_kept_out(self):
         server = Server(RAFTKV, self.folder / "1")
         for address in "0.0.0.0:7001", "10.0.0.1:7001", "[::]:7001":

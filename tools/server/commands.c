@@ -238,7 +238,23 @@ static enum commands_kind take_multi(const struct call *call)
     if (call->context->state != CONTEXT_PLAIN) {
         return refuse(call, "MULTI calls can not be nested");
     }
-    call->context->state = CONTEXT_QUEUING;
+    call->context->state =
+        call->context->wants_watch ? CONTEXT_ABORTED : CONTEXT_QUEUING;
+    call->context->wants_watch = false;
+    return agree(call);
+}
+
+/* A client that pipelines its transaction reads this error too late. */
+static enum commands_kind take_watch(const struct call *call)
+{
+    call->context->wants_watch = true;
+    return refuse(call, "WATCH is not supported, so the next transaction is "
+                        "discarded, unless UNWATCH comes first");
+}
+
+static enum commands_kind take_unwatch(const struct call *call)
+{
+    call->context->wants_watch = false;
     return agree(call);
 }
 
@@ -364,6 +380,8 @@ static const struct command commands[] = {
     {"MULTI", 1, 1, AT_ONCE, take_multi},
     {"EXEC", 1, ANY, AT_ONCE, take_exec},
     {"DISCARD", 1, 1, AT_ONCE, take_discard},
+    {"WATCH", 2, ANY, REFUSED, take_watch},
+    {"UNWATCH", 1, 1, QUEUED, take_unwatch},
     {"PING", 1, ANY, QUEUED, take_ping},
     {"ECHO", 2, 2, QUEUED, take_echo},
     {"INFO", 1, ANY, QUEUED, take_info},

@@ -28,6 +28,7 @@ struct context {
     enum context_state state;
     struct buffer queued; /* the transaction's commands, with their sizes */
     uint32_t n_queued;    /* commands in `queued` */
+    bool wants_watch;     /* WATCH was refused, so the next EXEC has to fail */
 };
 
 /* How commands_process() classified a request, and what it left in `out`. */
