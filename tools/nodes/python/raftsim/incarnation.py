@@ -36,6 +36,7 @@ from .scheduler import Signal, scheduler
 from .service import Service
 from .threads import threads
 from .tracing import Tracer
+from .unseen import watcher
 
 MAX_START_US = 60_000_000  # how long the Raft may sleep while it starts up
 MAX_START_TIMEOUTS = 10  # that limit grows by this many longest election timeouts
@@ -208,6 +209,8 @@ class Incarnation:  # runs the user's Node, and answers each input with one outp
         if self.preemptor is not None:
             self.preemptor.report(output)
         marks.report(output)
+        if watcher.watches:
+            watcher.look(self.longest_us)
         if threads.endings:
             threads.report(output)
         if machine.write_back is not None and scheduler.has_run:

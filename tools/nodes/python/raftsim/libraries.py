@@ -14,11 +14,11 @@ from typing import Any
 
 from . import prints, problems, refusals
 from .clock import UPTIME_US, wall
-from .pipe import pipe
 from .randomness import entropy, serial_hash, serial_id
 from .scheduler import scheduler
 from .semaphores import SemLock
 from .threads import quiet_rlock, threads
+from .unseen import LoopWatch, PoolWatch, survived, watcher
 
 event_loops: list[Any] = []  # the event loops of asyncio that run, or have run
 
@@ -41,15 +41,24 @@ def adjust_rotation(handlers: Any) -> None:
 def adjust_asyncio(asyncio: Any) -> None:
     """Gives futures repeatable hashes, and tracks loops, timers and lost exceptions."""
     set_exception = asyncio.Future.set_exception
+    begin_task = asyncio.Task.__init__
 
     def set_and_note(future: Any, error: Any) -> None:
         """An exception that was never raised has no traceback."""
         set_exception(future, error)
         future._raftsim_location = problems.here()
+        watcher.watches.append(LoopWatch(future, handle_unread))
+
+    def begin_and_note(new: Any, *arguments: Any, **options: Any) -> None:
+        loop = asyncio.events._get_running_loop()
+        creator = loop and asyncio.current_task(loop)
+        begin_task(new, *arguments, **options)
+        watcher.watches.append(LoopWatch(new, handle_unread, creator and hash(creator)))
 
     future: Any = type("Future", (asyncio.Future,),
                        {"__hash__": serial_hash, "set_exception": set_and_note})
-    task: Any = type("Task", (asyncio.Task, future), {"__hash__": serial_hash})
+    task: Any = type("Task", (asyncio.Task, future),
+                     {"__hash__": serial_hash, "__init__": begin_and_note})
     asyncio.Future = asyncio.futures.Future = future
     asyncio.Task = asyncio.tasks.Task = task
     asyncio.tasks._GatheringFuture = type(
@@ -58,6 +67,7 @@ def adjust_asyncio(asyncio: Any) -> None:
         asyncio.eager_task_factory = asyncio.create_eager_task_factory(task)
     run_forever = asyncio.BaseEventLoop.run_forever
     call_at = asyncio.BaseEventLoop.call_at
+    call_handler = asyncio.BaseEventLoop.call_exception_handler
 
     def run_and_note(loop: Any) -> None:
         if loop not in event_loops:
@@ -71,35 +81,74 @@ def adjust_asyncio(asyncio: Any) -> None:
         scheduler.longest_wait_us = max(scheduler.longest_wait_us, wait_us)
         return timer
 
-    def handle_exception(loop: Any, context: dict[str, Any]) -> None:
-        """The loop logs an exception and goes on. That is a finding only if it has ended
-        a task or is a failed assert, which is the Raft's own verdict."""
-        error, source = context.get("exception"), context.get("future")
-        if error is None:
-            return
+    def handle_unread(source: Any, error: BaseException) -> None:
+        """An exception that nothing has read is a finding if it has ended a task."""
         trace = error.__traceback__
-        has_ended_task = (
-            isinstance(source, (task, asyncio.tasks._GatheringFuture))
-            or source is None and trace is not None
-            and trace.tb_frame.f_code.co_flags & inspect.CO_COROUTINE)
-        if (has_ended_task or isinstance(error, AssertionError)
-                or threads.tolerates(error)):
+        if (isinstance(source, (task, asyncio.tasks._GatheringFuture))
+                or source is None and trace is not None
+                and trace.tb_frame.f_code.co_flags & inspect.CO_COROUTINE):
             threads.uncaught(error)
         else:
-            problems.show(error)
             location = "" if trace else getattr(source, "_raftsim_location", "")
-            pipe.guesses.append(
-                f"{problems.identify(error)}{location} was taken to be harmless, because "
-                f"asyncio only logs it: {str(error)[:200]}".removesuffix(": "))
+            survived(error, "asyncio only logs it", location)
+
+    def handle_exception(loop: Any, context: dict[str, Any]) -> None:
+        """The loop logs an exception, or calls the Raft's handler, and goes on."""
+        if context.get("exception") is not None:
+            handle_unread(context.get("future"), context["exception"])
+        call_handler(loop, context)
 
     asyncio.BaseEventLoop.run_forever = run_and_note
     asyncio.BaseEventLoop.call_at = call_and_note
-    asyncio.BaseEventLoop.default_exception_handler = handle_exception
+    asyncio.BaseEventLoop.call_exception_handler = handle_exception
+    asyncio.BaseEventLoop.default_exception_handler = lambda loop, context: None
 
 
 def adjust_futures(base: Any) -> None:
-    """Gives futures repeatable hashes and ids, by which wait() and others order them."""
+    """Gives futures repeatable hashes and ids, by which wait() and others order them,
+    and tracks their lost exceptions."""
+    set_exception = base.Future.set_exception
+
+    def set_and_note(future: Any, error: Any) -> None:
+        if error is not None and not threads.tolerates(error):
+            future._raftsim_watch = PoolWatch(future, error)
+            watcher.watches.append(future._raftsim_watch)
+        set_exception(future, error)
+
+    def noting_read(read: Callable[..., Any]) -> Callable[..., Any]:
+        def read_and_note(future: Any, timeout: float | None = None) -> Any:
+            try:
+                return read(future, timeout)
+            finally:
+                if hasattr(future, "_raftsim_watch"):
+                    future._raftsim_watch.error = None
+                del future  # or the exception and its future would keep each other alive
+
+        return read_and_note
+
     base.Future.__hash__ = base.id = serial_hash
+    base.Future.set_exception = set_and_note
+    base.Future.result = noting_read(base.Future.result)
+    base.Future.exception = noting_read(base.Future.exception)
+    base.LOGGER.exception = lambda *_: note_handled("concurrent.futures only logs it")
+
+
+def note_handled(reason: str) -> None:
+    """Reports the exception that a library has just caught from the Raft's code."""
+    error = sys.exception()
+    if error is not None and not threads.tolerates(error):
+        survived(error, reason)
+
+
+def adjust_socketserver(socketserver: Any) -> None:
+    """Tracks the exceptions of request handlers, also those of http.server."""
+    handle_error = socketserver.BaseServer.handle_error
+
+    def handle_and_note(*arguments: Any) -> None:
+        handle_error(*arguments)
+        note_handled("the server only closes that connection")
+
+    socketserver.BaseServer.handle_error = handle_and_note
 
 
 def adjust_uuid(uuid: Any) -> None:  # keeps the real clock and MAC address out of UUIDs
@@ -144,6 +193,7 @@ ADJUSTMENTS: dict[str, Callable[[Any], None]] = {  # by module name: what patche
     "logging.handlers": adjust_rotation,
     "asyncio": adjust_asyncio,
     "concurrent.futures._base": adjust_futures,
+    "socketserver": adjust_socketserver,
     "uuid": adjust_uuid,
     "ssl": adjust_ssl,
     "sqlite3": adjust_sqlite,
