@@ -106,9 +106,8 @@ int32_t injector__clock_rate(const struct sim_injector *injector, uint32_t node)
 static bool expire_timer(struct sim_injector *injector,
                          const struct sim_action *action, uint32_t node)
 {
-    return action->to_campaign
-               ? sim_cluster_expire_to_campaign(injector->cluster, node)
-               : sim_cluster_expire_timer(injector->cluster, node);
+    (void)action;
+    return sim_cluster_expire_timer(injector->cluster, node);
 }
 
 /* --- disks ---------------------------------------------------------------- */

@@ -53,7 +53,7 @@ static const struct exemption {
     {"nemeses.when.since", "The single faults have it."},
     {"nemeses.when.number", "The quiet runs have it."},
     {"nemeses.once", "The composed scenarios draw it."},
-    {"faults.to_campaign", "It is for scripts with a call that has to last."},
+    {"faults.to_campaign", "It has no effect."},
     {"disk.fsync_lies", BEYOND_RAFT},
     {"disk.loses_unsynced",
      "It is a topic of its own, or it would hide all else in most programs."},
