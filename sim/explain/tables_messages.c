@@ -2,7 +2,6 @@
  * its most frequent kinds of message, so that heartbeats do not hide a request
  * that keeps failing. A silent link shows its last message before the silence.
  */
-#include <ctype.h>
 #include <inttypes.h>
 #include <stdbool.h>
 #include <stddef.h>
@@ -38,6 +37,16 @@
  * words, as in `tcp, {"term": 8, "ok": true`. Payloads usually come later. */
 #define SHAPE_WORDS 4u
 #define SHAPE_BYTES 40u
+
+/* A word has at least so many letters of one case in a row. A command, such as
+ * `PUT` or `OK`, may be shorter. */
+#define LEAST_LOWER_CASE 3u
+#define LEAST_UPPER_CASE 4u
+#define LEAST_COMMAND 2u
+
+#define LOWER_CASE "abcdefghijklmnopqrstuvwxyz"
+#define UPPER_CASE "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
+#define DIGITS "0123456789"
 
 /* A description is cut so that it takes about two lines. */
 #define USUAL_TEXT_SIZE 100u
@@ -78,25 +87,48 @@ static const char *text_of(const struct tables_span *span,
 
 /* --- counting ------------------------------------------------------------- */
 
-static bool is_letter(char c)
+/* Returns the size of the word at `text`, which may be 0. The letters that the
+ * numbers in binary data happen to give are too few in a row for a word. */
+static size_t word_size(const char *text, bool is_command)
 {
-    return (unsigned char)c < 0x80u && isalpha((unsigned char)c);
+    size_t lower = strspn(text, LOWER_CASE);
+    size_t upper = strspn(text, UPPER_CASE);
+    if (lower >= LEAST_LOWER_CASE) {
+        return lower;
+    }
+    return upper >= (is_command ? LEAST_COMMAND : LEAST_UPPER_CASE) ? upper : 0;
 }
 
-/* Returns the letters of the text's first words. */
+/* Adds the words among `size` letters and digits, and returns whether there are
+ * any. With a digit, they are a value, such as a command in hexadecimal. */
+static bool add_words(struct sim_text *shape, const char *text, size_t size,
+                      bool is_command)
+{
+    size_t size_before = shape->size;
+    bool is_value = strspn(text, LOWER_CASE UPPER_CASE) < size;
+    for (size_t at = 0; at < size && !is_value;) {
+        size_t word = word_size(text + at, is_command);
+        sim_text_add(shape, "%.*s", (int)word, text + at);
+        at += sim_max(word, 1);
+    }
+    return shape->size > size_before;
+}
+
+/* Returns the text's first words. A command may follow that of the protocol. */
 static struct sim_phrase shape_of(const char *text)
 {
-    struct sim_phrase shape = {""};
-    size_t size = 0;
+    struct sim_phrase phrase = {""};
+    struct sim_text shape = sim_text_in(phrase.text, sizeof phrase.text);
     size_t n_words = 0;
-    for (size_t i = 0;
-         i < SHAPE_BYTES && text[i] != '\0' && n_words < SHAPE_WORDS; i++) {
-        if (is_letter(text[i])) {
-            shape.text[size++] = text[i];
-            n_words += !is_letter(text[i + 1]);
-        }
+    size_t n_tokens = 0;
+    for (size_t at = 0;
+         at < SHAPE_BYTES && text[at] != '\0' && n_words < SHAPE_WORDS;) {
+        size_t size = strspn(text + at, LOWER_CASE UPPER_CASE DIGITS);
+        n_words += add_words(&shape, text + at, size, n_tokens == 1);
+        n_tokens += size > 0;
+        at += sim_max(size, 1);
     }
-    return shape;
+    return phrase;
 }
 
 static bool is_alike(const struct tables_span *span, const struct rec_packet *a,

@@ -82,7 +82,12 @@ struct sim_logs {
     /* Returns whether a running node shows the entry as committed. */
     bool (*is_committed)(const struct sim_logs *logs,
                          struct sim_position entry);
-    const void *cluster; /* Context for the two functions. */
+    /* Returns whether `vote` is for a node that campaigns in its term, and has
+     * not campaigned in an earlier term from `first_term` on. For the node
+     * itself, that is so if no other node has reached the term. */
+    bool (*is_for_candidate)(const struct sim_logs *logs,
+                             struct sim_hard_state vote, uint64_t first_term);
+    const void *cluster; /* Context for the functions. */
     uint32_t node;       /* The node whose log is searched first. */
 };
 

@@ -39,6 +39,22 @@ static bool is_committed(const struct sim_logs *logs, struct sim_position entry)
     return false;
 }
 
+static bool is_for_candidate(const struct sim_logs *logs,
+                             struct sim_hard_state vote, uint64_t first_term)
+{
+    const struct sim_cluster *cluster = logs->cluster;
+    if (vote.vote == logs->node) {
+        return cluster->highest_term < vote.term;
+    }
+    if (vote.vote == SIM_NONE || vote.vote > cluster->n) {
+        return false;
+    }
+    const struct sim_machine *other = &cluster->machines[vote.vote];
+    return other->view.hard_state.term == vote.term &&
+           other->view.role != SIM_FOLLOWER &&
+           other->campaigned_term < first_term;
+}
+
 /* Sets the simulated disk to the state that the program has recovered. */
 static void take_recovered_state(struct sim_cluster *cluster, uint32_t node,
                                  const struct sim_image *found)
@@ -78,7 +94,7 @@ bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
         .machine_version = cluster->version,
         .image = image,
         .kernel = machine->kernel,
-        .logs = {read_log_up_to, is_committed, cluster, node},
+        .logs = {read_log_up_to, is_committed, is_for_candidate, cluster, node},
         .long_commands = world_of(cluster)->long_commands,
         .served = &cluster->counts.served,
         .longest_wait_us = &cluster->counts.longest_wait_us,

@@ -15,14 +15,20 @@
 /* Ends a step with the state in `text`: "ROLE TERM VOTE", and perhaps " LOG
  * COMMIT SNAPSHOT", where capital letters are entries that the Raft's list has
  * dropped. A '*' says that a thread is unfinished, and ">N" that the node has
- * written to node N. */
+ * written to node N. "!N/T" says that node N campaigns, as it last did in term
+ * T. */
 static void report_state(struct view_harness *view, const char *text)
 {
     struct variables now = {.role = text[0] == 'L'   ? SIM_LEADER
                                     : text[0] == 'C' ? SIM_CANDIDATE
                                                      : SIM_FOLLOWER};
     const char *receiver = strchr(text, '>');
+    const char *campaign = strchr(text, '!');
     char *at = NULL;
+    if (campaign != NULL) {
+        view->candidate = (uint32_t)(campaign[1] - '0');
+        view->campaigned_term = (uint64_t)(campaign[3] - '0');
+    }
     now.term = strtoull(text + 1, &at, 10);
     now.vote = (uint32_t)strtoul(at, &at, 10);
     for (at += *at == ' '; (*at | ' ') >= 'a' && (*at | ' ') <= 'z'; at++) {
@@ -107,6 +113,20 @@ Test(program_view, a_vote_that_may_be_left_over_counts_only_for_its_candidate)
     EXPECT_VIEW("F 1 1", "F 2 1 *", "F 3 0 * >1", "F 3 0 +1");
     EXPECT_VIEW("F 1 0", "F 2 1 * >1", "F 2 0 +1");
     EXPECT_VIEW("F 1 3", "F 2 1 *", "F 2 1");
+}
+
+Test(program_view, a_vote_for_a_candidate_of_the_new_term_counts_at_once)
+{
+    EXPECT_VIEW("F 1 1", "F 2 1 * !1/1", "F 2 1");
+    EXPECT_VIEW("F 1 1", "F 2 1 * !3/1", "F 2 0");
+    EXPECT_VIEW("C 2 2", "C 3 2 * !2/2", "C 3 2");
+    EXPECT_VIEW("L 2 2", "L 3 2 * !2/2", "F 3 0");
+
+    /* It may be the vote of a term that the node has passed unseen. */
+    EXPECT_VIEW("F 2 0", "F 3 1 * !1/1", "F 3 1");
+    EXPECT_VIEW("F 2 0", "F 3 1 * !1/2", "F 3 0");
+    EXPECT_VIEW("F 1 3", "F 3 1 * !1/1", "F 3 1");
+    EXPECT_VIEW("F 1 3", "F 3 1 * !1/2", "F 3 0");
 }
 
 Test(program_view, a_second_vote_counts_at_rest_or_once_it_has_been_sent)

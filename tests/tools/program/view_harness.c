@@ -54,6 +54,14 @@ static bool is_committed(const struct sim_logs *logs, struct sim_position entry)
                      entry);
 }
 
+static bool is_for_candidate(const struct sim_logs *logs,
+                             struct sim_hard_state vote, uint64_t first_term)
+{
+    const struct view_harness *view = logs->cluster;
+    return vote.vote != SIM_NONE && vote.vote == view->candidate &&
+           view->campaigned_term < first_term;
+}
+
 /* --- a state machine without a state -------------------------------------- */
 
 static struct sim_state_machine *create(void)
@@ -104,7 +112,7 @@ void view_begin(struct view_harness *view)
                         .n_nodes = 3,
                         .state_machine = &nothing},
             .first_members = sim_configuration_of(3),
-            .logs = {read_log, is_committed, view, VIEW_SELF},
+            .logs = {read_log, is_committed, is_for_candidate, view, VIEW_SELF},
             .applies = &view->applies,
             .speed = PROGRAM_SPEED,
         }};

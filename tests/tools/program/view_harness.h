@@ -35,6 +35,10 @@ struct view_harness {
     char logs[VIEW_MAX_LOGS][VIEW_LOG_SIZE];
     size_t n_logs;
     char committed[VIEW_LOG_SIZE]; /* The log that they have committed. */
+    /* The node that campaigns in any new term, or SIM_NONE, and the latest
+     * earlier term in which it has done so. */
+    uint32_t candidate;
+    uint64_t campaigned_term;
     /* The modulus that turns an entry's index into its command; 0: none. */
     size_t n_commands;
 };

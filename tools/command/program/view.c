@@ -156,6 +156,19 @@ static struct report read_report(const struct program_output *output)
 
 /* --- role, term and vote -------------------------------------------------- */
 
+/* Returns whether a vote that comes with a new term is the result of a whole
+ * change, or else as harmless as a vote that is left over at rest. `open_term`
+ * is the first term in which the node may have voted unseen. */
+static bool is_whole_vote(const struct program_node *node,
+                          struct node_state now, uint64_t open_term)
+{
+    struct sim_hard_state vote = {now.term, now.vote};
+    enum sim_role role =
+        now.vote == node->options.id ? SIM_CANDIDATE : SIM_FOLLOWER;
+    return now.role == role &&
+           node->logs.is_for_candidate(&node->logs, vote, open_term);
+}
+
 /* A higher term always counts. Notes whether the role and the vote that come
  * with it may be left over from an older term. */
 static void note_leftovers(struct program_node *node,
@@ -166,12 +179,13 @@ static void note_leftovers(struct program_node *node,
     const struct node_state now = report->state;
     if (now.term > last.term) {
         /* Between two outputs, threads may also have won or voted. */
-        bool may_have_voted =
-            report->is_unfinished && (now.term > last.term + 1 ||
-                                      (last.term > 0 && last.vote == SIM_NONE));
+        uint64_t open_term =
+            last.term + (last.term == 0 || last.vote != SIM_NONE);
+        bool may_have_voted = report->is_unfinished && open_term < now.term;
         view->has_old_role = report->is_unfinished || last.role == SIM_LEADER;
         view->has_same_vote = now.vote == last.vote;
-        view->has_old_vote = view->has_same_vote || may_have_voted;
+        view->has_old_vote = (view->has_same_vote || may_have_voted) &&
+                             !is_whole_vote(node, now, open_term);
         view->last_old_sync = node->last_sync;
         view->last_old_ticket = node->n_tickets;
         view->has_sent_vote = false;
