@@ -510,7 +510,7 @@ static const struct sim_rule rules[] = {
      "snapshot's last entry, with the same index and term (dissertation, 5.3).",
      .fault = "keeps a log that conflicts with a snapshot",
      .step = installs_by_index, .trusts_position = true,
-     .off_with = SIM_OFF_NO_MESSAGE_READ},
+     .off_with = SIM_OFF_NO_MESSAGE_READ | SIM_OFF_LATE_REACTIONS},
     {"snapshot_never_falls", SIM_SAFETY, REC_FACT_SNAPSHOT,
      "A snapshot replaces only one with a smaller index (paper, Figure 13).",
      .fault = "goes back to an older snapshot", .refused = snapshot_falls},
@@ -525,7 +525,7 @@ static const struct sim_rule rules[] = {
      .fault = "commits more than the leader's request covers",
      .step = commits_beyond_request, .trusts_position = true,
      .by_states = rules__commits_without_leader,
-     .off_with = SIM_OFF_LATE_COMMITS},
+     .off_with = SIM_OFF_LATE_COMMITS | SIM_OFF_ONLY_STATES},
     {"majority_commits", SIM_SAFETY, REC_FACT_COMMIT,
      "A leader commits an entry once it is stored on a majority of the voters "
      "(paper, 5.3), and during joint consensus also on a majority of the old "
@@ -546,8 +546,8 @@ static const struct sim_rule rules[] = {
      "A server's snapshot covers only entries that it has applied "
      "(dissertation, 5.1).",
      .fault = "takes a snapshot beyond its commit index",
-     .step = snapshots_uncommitted,
-     .by_states = rules__compacts_without_leader},
+     .step = snapshots_uncommitted, .by_states = rules__compacts_without_leader,
+     .off_with = SIM_OFF_LATE_REACTIONS},
     {"snapshot_is_replay", SIM_SAFETY, REC_FACT_SNAPSHOT,
      "A snapshot is the state, with members and sessions, that results from "
      "the committed log up to its position (dissertation, 5.1).",

@@ -390,7 +390,7 @@ static const struct sim_rule rules[] = {
      "follow it, and appends the entries that it lacks (paper, Figure 2).",
      .fault = "does not take over the leader's entries", .step = keeps_conflict,
      .is_exempt = may_save_late, .trusts_position = true,
-     .by_states = rules__keeps_other_entry},
+     .by_states = rules__keeps_other_entry, .off_with = SIM_OFF_ONLY_STATES},
     {"appends_what_is_sent", SIM_SAFETY, REC_FACT_LOG,
      "A follower appends the entries of a request that its log does not have, "
      "each at its own index (paper, Figure 2).",

@@ -431,7 +431,8 @@ static const struct sim_rule rules[] = {
      "A server updates its term, vote and log on stable storage before it "
      "answers (paper, Figure 2).",
      .fault = "relies on what is not on its disk yet",
-     .message = leaves_too_early, .off_with = SIM_OFF_NO_MESSAGE_READ},
+     .message = leaves_too_early,
+     .off_with = SIM_OFF_NO_MESSAGE_READ | SIM_OFF_OWNS_STORAGE},
     {"names_last_entry", SIM_SAFETY, REC_FACT_MESSAGE,
      "A request for votes has the index and the term of the candidate's last "
      "entry (paper, Figure 2).",

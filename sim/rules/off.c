@@ -3,6 +3,11 @@
 #include "sim/node/traits.h"
 #include "sim/rules/rules.h"
 
+#define PARTIAL_REASONS                                                        \
+    ((uint32_t)(SIM_OFF_HIDES_VOTES | SIM_OFF_SERVES_READS |                   \
+                SIM_OFF_LATE_REACTIONS | SIM_OFF_ONLY_STATES |                 \
+                SIM_OFF_OWNS_STORAGE))
+
 static const struct sim_off_reason rows[] = {
     {SIM_OFF_HIDES_LOG, "hides_log", "the node does not show its log"},
     {SIM_OFF_LATE_MESSAGES, "late_messages",
@@ -25,6 +30,16 @@ static const struct sim_off_reason rows[] = {
      "raftsim cannot read some of the node's messages"},
     {SIM_OFF_LATE_AND_OPAQUE, "late_opaque_messages",
      "raftsim cannot tell whether the node acts on the vote that it shows"},
+    {SIM_OFF_HIDES_VOTES, "hides_votes",
+     "neither the node's state nor its messages show its votes"},
+    {SIM_OFF_SERVES_READS, "serves_reads",
+     "the node's own service answers the reads"},
+    {SIM_OFF_LATE_REACTIONS, "late_reactions",
+     "the node may react to a message late, which hides some violations"},
+    {SIM_OFF_ONLY_STATES, "only_states",
+     "the nodes' states without their messages show only some violations"},
+    {SIM_OFF_OWNS_STORAGE, "owns_storage",
+     "only a restart shows what the node's own storage has kept"},
 };
 
 const struct sim_off_reason *sim_off_reason(size_t number)
@@ -37,11 +52,16 @@ static uint32_t bits_if(bool condition, uint32_t reasons)
     return condition ? reasons : 0u;
 }
 
-/* Adds the reason that follows from two others. */
-static uint32_t add_implied(uint32_t reasons)
+/* Adds the reasons that follow from others. `type` may be NULL. */
+static uint32_t add_implied(uint32_t reasons, const struct sim_node_type *type)
 {
-    const uint32_t both = SIM_OFF_LATE_MESSAGES | SIM_OFF_NO_MESSAGE_READ;
-    return reasons | bits_if((reasons & both) == both, SIM_OFF_LATE_AND_OPAQUE);
+    bool is_late = (reasons & SIM_OFF_LATE_MESSAGES) != 0;
+    bool is_opaque = (reasons & SIM_OFF_NO_MESSAGE_READ) != 0;
+    return reasons | bits_if(is_late, SIM_OFF_LATE_REACTIONS) |
+           bits_if(is_opaque, SIM_OFF_ONLY_STATES) |
+           bits_if(is_late && is_opaque, SIM_OFF_LATE_AND_OPAQUE) |
+           bits_if(is_opaque && sim_traits_of(type).hides_vote,
+                   SIM_OFF_HIDES_VOTES);
 }
 
 static uint32_t reasons_of(const struct sim_node_type *type)
@@ -61,12 +81,14 @@ static uint32_t reasons_of(const struct sim_node_type *type)
            bits_if(traits.hides_images &&
                        (type->features & SIM_FEATURE_SNAPSHOTS) != 0,
                    SIM_OFF_HIDES_IMAGES) |
+           bits_if(traits.serves_reads, SIM_OFF_SERVES_READS) |
+           bits_if(traits.owns_storage, SIM_OFF_OWNS_STORAGE) |
            bits_if(traits.hides_messages, SIM_OFF_NO_MESSAGE_READ);
 }
 
 uint32_t sim_off_for_type(const struct sim_node_type *type)
 {
-    return add_implied(reasons_of(type));
+    return add_implied(reasons_of(type), type);
 }
 
 uint32_t sim_off_in_run(const struct sim_recorder *rec,
@@ -80,7 +102,8 @@ uint32_t sim_off_in_run(const struct sim_recorder *rec,
     return add_implied(reasons | bits_if(rec->has_opaque_messages,
                                          rec->has_readable_messages
                                              ? SIM_OFF_SOME_MESSAGES_UNREAD
-                                             : SIM_OFF_NO_MESSAGE_READ));
+                                             : SIM_OFF_NO_MESSAGE_READ),
+                       type);
 }
 
 const struct sim_off_reason *sim_off_why(const struct sim_rule *rule,
@@ -97,4 +120,9 @@ const struct sim_off_reason *sim_off_why(const struct sim_rule *rule,
         }
     }
     return reason;
+}
+
+bool sim_off_can_see(const struct sim_rule *rule, uint32_t reasons)
+{
+    return sim_off_why(rule, reasons & ~PARTIAL_REASONS) == NULL;
 }

@@ -1,5 +1,9 @@
 /* The reasons why a rule of Raft is not checked ("off"): what raftsim sees of a
- * node does not show whether it keeps the rule. Each reason is one bit. */
+ * node does not show whether it keeps the rule. Each reason is one bit.
+ *
+ * A partial reason hides many ways to break a rule, but perhaps not all. The
+ * rule is listed as off, because a pass proves little, but a violation that
+ * shows is reported. */
 #ifndef SIM_RULES_OFF_H
 #define SIM_RULES_OFF_H
 
@@ -17,6 +21,12 @@ enum {
     SIM_OFF_NO_MESSAGE_READ = 256, /* raftsim can decode no message */
     SIM_OFF_SOME_MESSAGES_UNREAD = 512, /* it cannot decode some messages */
     SIM_OFF_LATE_AND_OPAQUE = 1024,     /* LATE_MESSAGES and NO_MESSAGE_READ */
+    /* The rest are partial. */
+    SIM_OFF_HIDES_VOTES = 2048, /* neither its state nor a message shows them */
+    SIM_OFF_SERVES_READS = 4096,   /* its own service answers the reads */
+    SIM_OFF_LATE_REACTIONS = 8192, /* it follows from LATE_MESSAGES */
+    SIM_OFF_ONLY_STATES = 16384,   /* it follows from NO_MESSAGE_READ */
+    SIM_OFF_OWNS_STORAGE = 32768,  /* its writes only show its memory */
 };
 
 struct sim_off_reason {
@@ -41,5 +51,8 @@ uint32_t sim_off_in_run(const struct sim_recorder *rec,
 /* Returns the first of the bits `reasons` that turns the rule off, or NULL. */
 const struct sim_off_reason *sim_off_why(const struct sim_rule *rule,
                                          uint32_t reasons);
+
+/* Returns whether the reasons leave any violation of the rule to be seen. */
+bool sim_off_can_see(const struct sim_rule *rule, uint32_t reasons);
 
 #endif

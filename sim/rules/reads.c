@@ -522,32 +522,36 @@ static const struct sim_rule rules[] = {
     {"answers_reads", SIM_AVAILABILITY, REC_FACT_READ,
      "A server answers a read once a leader has confirmed it, or rejects it "
      "(dissertation, 6.4).",
-     .fault = "never answers a read", .step = never_answers},
+     .fault = "never answers a read", .step = never_answers,
+     .off_with = SIM_OFF_SERVES_READS},
     {"follower_asks", SIM_SAFETY, REC_FACT_READ_READY,
      "A follower answers a read only after it has asked the leader how far it "
      "has to apply the log for that (dissertation, 6.4).",
      .fault = "answers a read without a reply from the leader",
-     .read = reads_locally, .off_with = SIM_OFF_NO_MESSAGE_READ},
+     .read = reads_locally,
+     .off_with = SIM_OFF_NO_MESSAGE_READ | SIM_OFF_SERVES_READS},
     {"read_after_own_entry", SIM_SAFETY, REC_FACT_READ_READY,
      "A leader serves reads only once an entry of its own term is committed "
      "(dissertation, 6.4).",
      .fault = "serves a read before the leader's first commit",
-     .read = reads_before_own_entry, .message = confirms_before_own_entry},
+     .read = reads_before_own_entry, .message = confirms_before_own_entry,
+     .off_with = SIM_OFF_SERVES_READS},
     {"read_of_applied", SIM_SAFETY, REC_FACT_READ_READY,
      "A read waits until the state machine has applied everything that was "
      "committed when the read arrived (dissertation, 6.4).",
-     .fault = "answers a read before it has caught up",
-     .read = reads_unapplied},
+     .fault = "answers a read before it has caught up", .read = reads_unapplied,
+     .off_with = SIM_OFF_SERVES_READS},
     {"lease_excludes_leaders", SIM_SAFETY, REC_FACT_READ_READY,
      "A lease lasts no longer than other servers certainly refuse to elect "
      "another leader (dissertation, 6.4.1).",
      .fault = "trusts its lease after another was elected",
-     .read = outlasts_lease},
+     .read = outlasts_lease, .off_with = SIM_OFF_SERVES_READS},
     {"read_confirmed", SIM_SAFETY, REC_FACT_READ_READY,
      "A leader answers a read only after a majority has answered a message "
      "that it sent after the read arrived (dissertation, 6.4).",
      .fault = "answers a read that no majority confirmed",
-     .read = reads_unconfirmed, .off_with = SIM_OFF_NO_MESSAGE_READ},
+     .read = reads_unconfirmed,
+     .off_with = SIM_OFF_NO_MESSAGE_READ | SIM_OFF_SERVES_READS},
 };
 
 const struct sim_rule_group rules__reads = {

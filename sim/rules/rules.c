@@ -156,8 +156,7 @@ static bool is_broken(const struct sim_rule *rule, const struct rule_step *s)
 static bool is_on(const struct sim_rule *rule, const struct sim_recorder *rec,
                   uint32_t node)
 {
-    return sim_off_why(rule, sim_off_in_run(rec, rec->machines[node].type)) ==
-           NULL;
+    return sim_off_can_see(rule, sim_off_in_run(rec, rec->machines[node].type));
 }
 
 /* Returns the first broken rule of the group, or NULL if that rule is off. */

@@ -5,7 +5,8 @@
  * Each rule is one row, in the file of its group. Only the first rule that a
  * step breaks is reported, so a new row goes after the rules whose violation
  * would break it too. Evidence is the facts that a report shows. A rule that
- * some nodes' steps do not show needs `by_states`, or else `off_with`. */
+ * some nodes' steps do not show needs `by_states`, and `off_with` unless that
+ * finds the usual violations. */
 #ifndef SIM_RULES_H
 #define SIM_RULES_H
 

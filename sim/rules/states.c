@@ -200,6 +200,31 @@ static bool is_vote_given(const struct rule_step *s)
            !rules__may_have_won(rec, won, has.term, s->r->node);
 }
 
+/* Returns whether the node's candidate may have claimed a log that is as
+ * up-to-date as `own`. Where messages can be read, only a request rules that
+ * out, and a wrong claim is the candidate's fault. */
+static bool may_be_told_newer_log(const struct rule_step *s,
+                                  struct sim_position own)
+{
+    const struct sim_recorder *rec = s->rec;
+    struct sim_hard_state has = s->after->hard_state;
+    uint32_t first = sim_rec_first_in_term(rec, has.vote, has.term);
+    bool is_asked = false;
+    for (uint32_t at = s->record; at != REC_NONE && at > first;
+         at = sim_rec_get(rec, at)->before) {
+        const struct rec_message *got = sim_rec_input(rec, at);
+        if (got != NULL && got->from == has.vote &&
+            got->message.kind == SIM_MESSAGE_VOTE_REQUEST &&
+            got->message.term == has.term) {
+            if (sim_position_compare(got->message.place, own) >= 0) {
+                return true;
+            }
+            is_asked = true;
+        }
+    }
+    return rec->has_readable_messages && !is_asked;
+}
+
 /* Some Rafts note the leader in place of their vote, so the node that is voted
  * for must still be a candidate. */
 bool rules__elects_older_log(const struct rule_step *s)
@@ -207,8 +232,8 @@ bool rules__elects_older_log(const struct rule_step *s)
     const struct sim_recorder *rec = s->rec;
     struct sim_hard_state had = s->before->hard_state;
     struct sim_hard_state has = s->after->hard_state;
-    if (rec->has_readable_messages || has.vote == SIM_NONE ||
-        has.vote == s->r->node || s->r->has_unshown_log ||
+    if (has.vote == SIM_NONE || has.vote == s->r->node ||
+        s->r->has_unshown_log ||
         (had.term == has.term && had.vote == has.vote)) {
         return false;
     }
@@ -220,6 +245,7 @@ bool rules__elects_older_log(const struct rule_step *s)
     struct sim_position other = extreme_log_end(rec, at, has.term, true);
     struct sim_position own = extreme_log_end(rec, s->record, has.term, false);
     return sim_position_compare(other, own) < 0 && is_vote_given(s) &&
+           !may_be_told_newer_log(s, own) &&
            rules__report(s->how,
                          ", though its own log is more up-to-date: it %s, and "
                          "the candidate's %s",

@@ -75,7 +75,7 @@ static const struct sim_rule rules[] = {
      "A server's log and term are what it has written to stable storage, or is "
      "writing (paper, Figure 2).",
      .fault = "shows another log than it wrote", .start = starts_with_other_log,
-     .step = shows_other_log},
+     .step = shows_other_log, .off_with = SIM_OFF_OWNS_STORAGE},
     {"applies_durable", SIM_SAFETY, REC_FACT_APPLY,
      "A state machine may keep its state on disk, so it never runs ahead of "
      "the log and the snapshot on the disk of its server (dissertation, 3.8).",
@@ -84,7 +84,7 @@ static const struct sim_rule rules[] = {
                  ", though its disk does not have all of them"},
                 {SIM_CHECK_RESTORE_BEFORE_DURABLE,
                  ", though its disk does not have that snapshot"}},
-     .show = show_applied_and_disk},
+     .show = show_applied_and_disk, .off_with = SIM_OFF_OWNS_STORAGE},
     {"snapshot_replaces_log", SIM_SAFETY, REC_FACT_LOG,
      "A server whose log does not have the last entry of its snapshot discards "
      "the whole log (paper, Figure 13).",

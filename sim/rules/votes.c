@@ -527,24 +527,27 @@ static const struct sim_rule rules[] = {
      "A server that learns of a higher term adopts it and becomes a follower "
      "(paper, 5.1).",
      .fault = "ignores a higher term", .needs_save = true,
-     .step = ignores_higher_term, .off_with = SIM_OFF_NO_MESSAGE_READ},
+     .step = ignores_higher_term,
+     .off_with = SIM_OFF_NO_MESSAGE_READ | SIM_OFF_LATE_REACTIONS},
     {"one_vote", SIM_SAFETY, REC_FACT_VOTE,
      "A server votes for at most one candidate in a term, also across crashes "
      "(paper, 5.2).",
      .fault = "votes a second time in a term", .start = forgets_vote_at_start,
-     .step = changes_vote, .message = sends_second_vote},
+     .step = changes_vote, .message = sends_second_vote,
+     .off_with = SIM_OFF_HIDES_VOTES},
     {"no_vote_in_new_term", SIM_SAFETY, REC_FACT_ROLE,
      "A server that adopts a new term has not voted in it yet (paper, 5.2).",
      .fault = "enters a term with a vote that was not requested",
      .step = has_unrequested_vote, .by_states = rules__carries_vote,
-     .off_with = SIM_OFF_LATE_AND_OPAQUE},
+     .off_with = SIM_OFF_LATE_AND_OPAQUE | SIM_OFF_HIDES_VOTES |
+                 SIM_OFF_LATE_REACTIONS},
     {"vote_for_newer_log", SIM_SAFETY, REC_FACT_VOTE,
      "A server denies its vote if its own log is more up-to-date than the "
      "candidate's: if it ends with a later term, or with the same term and is "
      "longer (paper, 5.4.1).",
      .fault = "votes for a candidate with an older log",
      .step = votes_for_older_log, .trusts_position = true,
-     .by_states = rules__elects_older_log},
+     .by_states = rules__elects_older_log, .off_with = SIM_OFF_HIDES_VOTES},
     {"told_by_leader", SIM_SAFETY, REC_FACT_ROLE,
      "A candidate asks voters to forget the leader that they hear only if its "
      "leader told it to campaign (dissertation, 3.10 and 4.2.3).",
@@ -556,7 +559,7 @@ static const struct sim_rule rules[] = {
      "the voters (paper, 5.2), and during joint consensus also from a majority "
      "of the old voters (dissertation, 4.3).",
      .fault = "leads without a majority of votes", .counts_majority = true,
-     .step = miscounts_votes},
+     .step = miscounts_votes, .off_with = SIM_OFF_HIDES_VOTES},
     {"voters_lead", SIM_AVAILABILITY, REC_FACT_ROLE,
      "A server that is not a voter campaigns only as long as it does not know "
      "that the change which says so is committed (dissertation, 4.2.2).",

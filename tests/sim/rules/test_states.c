@@ -242,6 +242,25 @@ Test(states, a_vote_for_an_older_log_shows_without_the_request)
     }
 }
 
+/* A candidate that claims a newer log than it has misleads the voter. */
+Test(states, a_vote_for_an_older_log_shows_long_after_the_request)
+{
+    for (uint64_t claimed = 0; claimed <= 1; claimed++) {
+        begin();
+        elect(1, 1, 2);
+        write_log(1, "1");
+        become(3, SIM_CANDIDATE, 2, 3);
+        step_with(1,
+                  post(3, 1,
+                       (struct sim_message){.kind = SIM_MESSAGE_VOTE_REQUEST,
+                                            .term = 2,
+                                            .place = {claimed, claimed}}),
+                  NULL);
+        become(1, SIM_FOLLOWER, 2, 3);
+        expect(claimed == 0 ? "vote_for_newer_log" : "names_last_entry");
+    }
+}
+
 Test(states, a_node_may_note_the_leader_as_its_vote)
 {
     begin_with_conflict();

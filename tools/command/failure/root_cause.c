@@ -53,6 +53,6 @@ bool root_cause_is_checked(const char *rule, const struct sim_node_type *type,
     bool sees_votes = !sim_traits_of(type).hides_vote ||
                       (result->rules_off & SIM_OFF_NO_MESSAGE_READ) == 0;
     const struct sim_rule *row = sim_rule_named(rule);
-    return row != NULL && sim_off_why(row, result->rules_off) == NULL &&
+    return row != NULL && sim_off_can_see(row, result->rules_off) &&
            (sees_votes || row->fact_kind != REC_FACT_VOTE);
 }
