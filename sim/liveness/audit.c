@@ -8,6 +8,7 @@
 #include "sim/check/checks.h"
 #include "sim/check/evidence.h"
 #include "sim/liveness/audit_checks.h"
+#include "sim/liveness/progress_internal.h"
 #include "sim/scenario/scenario.h"
 #include "sim/stall/baseline.h"
 #include "sim/world/network.h"
@@ -34,6 +35,7 @@ static void set_deadline(struct sim_audit *audit,
     }
     audit->seen_elections = audit->cluster->counts.elections;
     audit->queued_behind = sim_backlog_mark(audit->cluster);
+    sim_approach_sample(&audit->approach, audit->cluster);
     audit->deadline_us = SIM_NEVER;
     if (check->state != NULL && !check->in_every_run) {
         audit->deadline_us = audit->cluster->now_us + within_us;
@@ -212,6 +214,9 @@ static void pass_deadline(struct sim_audit *audit,
     const struct sim_cluster *cluster = audit->cluster;
     if (cluster->counts.elections != audit->seen_elections ||
         sim_backlog_is_draining(&audit->queued_behind, cluster) ||
+        progress__has_come_nearer(audit->progress, &audit->approach,
+                                  audit->queued_behind.log_end,
+                                  audit->check_began_us) ||
         (check->max_attempts > 0 && audit->attempt_us > audit->began_us)) {
         audit->began_us = cluster->now_us;
         set_deadline(audit, check);

@@ -39,6 +39,7 @@ struct sim_audit {
     /* Its current limit, which a new leader or a draining backlog renews. */
     uint64_t began_us, deadline_us;
     struct sim_backlog queued_behind; /* The entries already in the logs. */
+    struct sim_approach approach;     /* The followers at the same moment. */
     uint32_t attempts;       /* Number of attempts at this check of `node`. */
     uint64_t elections;      /* Election count after the last requests. */
     uint64_t seen_elections; /* Election count when the deadline was set. */

@@ -59,6 +59,7 @@ static void begin_wait(struct sim_progress *progress, bool holds_probe)
     progress->since_us = cluster->now_us;
     progress->next_look_us = 0;
     progress->livelock = sim_livelock_begin(cluster);
+    progress->begun_index = progress->livelock.backlog;
     progress->laggard.node = SIM_NONE;
     progress->livelocked = SIM_LIVELOCK_NONE;
     progress->is_late = false;
@@ -339,7 +340,8 @@ void sim_progress_deadline(struct sim_progress *progress, uint64_t number)
     if (is_waiting(progress, number) && progress->holds_probe) {
         bool is_stuck =
             is_settling(progress) &&
-            sim_settling_is_stuck(&progress->settling, progress->cluster);
+            sim_settling_is_stuck(&progress->settling, progress->cluster) &&
+            !progress__is_approaching(progress);
         begin_wait(progress, false);
         progress->was_stuck = is_stuck;
         return;
@@ -369,12 +371,18 @@ void sim_progress_deadline(struct sim_progress *progress, uint64_t number)
         return;
     }
 
-    /* The last excuse is a new leader that needs a command of its own term. */
+    /* A new leader may need a command of its own term. */
     if (has_to_ask_again(progress)) {
         progress->repeated_last = last_of_straggler(progress);
         uint32_t repeats = progress->repeats + 1;
         begin_wait(progress, false);
         progress->repeats = repeats;
+        return;
+    }
+
+    /* The last excuse is a follower that is slow, but gets nearer. */
+    if (progress__is_approaching(progress)) {
+        progress__prolong(progress);
         return;
     }
     progress->waits = false;

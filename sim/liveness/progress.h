@@ -19,6 +19,9 @@
  * (majority.h). It then also ends without a result if a follower is still
  * catching up.
  *
+ * With "waits_for_followers", a wait that would fail gets another quarter of
+ * its time if a follower has come nearer in the last one (approach.h).
+ *
  * With "settles", a wait may begin with a time without the probe (rest.h).
  *
  * If a node's host delayed its timers or I/O, a wait begins anew instead of
@@ -28,6 +31,7 @@
 #define SIM_PROGRESS_H
 
 #include "sim/faults/faults.h"
+#include "sim/liveness/approach.h"
 #include "sim/liveness/livelock.h"
 #include "sim/liveness/majority.h"
 #include "sim/liveness/rest.h"
@@ -67,6 +71,8 @@ struct sim_progress {
     struct sim_backlog queued_behind; /* The entries before the probe's. */
     uint32_t seen_straggler;          /* A member that lagged, or SIM_NONE. */
     uint64_t seen_applied;            /* That member's last applied index. */
+    struct sim_approach approach;     /* It is taken anew in each quarter. */
+    uint64_t begun_index; /* The end of the longest log when the wait began. */
     /* The counts of faults and of changes of members, and whether the cluster
      * had to work (`was_calm`), at the last sim_progress_look(). */
     uint64_t seen_faults, seen_changes;

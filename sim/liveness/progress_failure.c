@@ -150,10 +150,13 @@ static void add_time(const struct sim_progress *progress, struct sim_text *text)
                      machine->messages_received - laggard->messages,
                      (machine->bytes_received - laggard->bytes) / 1024);
     } else {
-        sim_text_add(
-            text, " %s after %s (\"progress_within\")",
-            sim_duration(cluster->scenario->expect.progress_within_us).text,
-            sim_seconds(progress->since_us).text);
+        uint64_t waited_us = cluster->now_us - progress->since_us;
+        sim_text_add(text, " %s after %s (\"progress_within\"%s)",
+                     sim_duration(waited_us).text,
+                     sim_seconds(progress->since_us).text,
+                     waited_us > cluster->scenario->expect.progress_within_us
+                         ? ", and more for a follower that was getting nearer"
+                         : "");
     }
 }
 

@@ -44,6 +44,18 @@ bool progress__is_overloaded(const struct sim_progress *progress);
  * applied more in the last quarter of the wait. */
 bool progress__is_catching_up(const struct sim_progress *progress);
 
+/* Returns whether a check that began at `since_us` gets more time, because a
+ * follower has come nearer to the index `goal` since the sample. */
+bool progress__has_come_nearer(const struct sim_progress *progress,
+                               const struct sim_approach *sample, uint64_t goal,
+                               uint64_t since_us);
+
+/* Returns whether the wait may go on, because a follower has come nearer. */
+bool progress__is_approaching(const struct sim_progress *progress);
+
+/* Gives the wait another quarter of "progress_within". */
+void progress__prolong(struct sim_progress *progress);
+
 /* Samples answers and commits when the last quarter of the wait begins. */
 void progress__look_at_time(struct sim_progress *progress);
 

@@ -32,6 +32,49 @@ bool progress__is_catching_up(const struct sim_progress *progress)
                 progress->seen_applied);
 }
 
+bool progress__has_come_nearer(const struct sim_progress *progress,
+                               const struct sim_approach *sample, uint64_t goal,
+                               uint64_t since_us)
+{
+    const struct sim_cluster *cluster = progress->cluster;
+    const struct sim_expect *expect = &cluster->scenario->expect;
+    uint64_t waited_us = cluster->now_us - since_us;
+    struct sim_set followers = progress__following(progress);
+    return expect->waits_for_followers &&
+           waited_us / SIM_APPROACH_MAX_WAITS < expect->progress_within_us &&
+           sim_approach_is_nearer(sample, cluster, &followers, goal, waited_us);
+}
+
+bool progress__is_approaching(const struct sim_progress *progress)
+{
+    uint64_t goal =
+        progress->committed ? progress->needs_index : progress->begun_index;
+    return progress->is_late &&
+           progress__has_come_nearer(progress, &progress->approach, goal,
+                                     progress->since_us);
+}
+
+static void begin_last_quarter(struct sim_progress *progress)
+{
+    progress->next_look_us = UINT64_MAX;
+    progress->is_late = true;
+    progress->seen_answered = count_answered(progress);
+    sim_backlog_update(&progress->queued_behind, progress->cluster);
+    progress->seen_straggler = progress__find_straggler(progress);
+    progress->seen_applied =
+        progress->cluster->machines[progress->seen_straggler].last_applied;
+    sim_approach_sample(&progress->approach, progress->cluster);
+}
+
+void progress__prolong(struct sim_progress *progress)
+{
+    struct sim_cluster *cluster = progress->cluster;
+    uint64_t quarter_us = cluster->scenario->expect.progress_within_us / 4;
+    begin_last_quarter(progress);
+    sim_event_queue_push(cluster->queue, cluster->now_us + quarter_us,
+                         SIM_QUEUE_DEADLINE, 0, progress->wait_id);
+}
+
 /* Returns the follower that is furthest behind, if the wait depends on it, or
  * else SIM_NONE. */
 static uint32_t find_laggard(const struct sim_progress *progress)
@@ -84,12 +127,6 @@ void progress__look_at_time(struct sim_progress *progress)
             look_for_livelock(progress);
         }
     } else {
-        progress->next_look_us = UINT64_MAX;
-        progress->is_late = true;
-        progress->seen_answered = count_answered(progress);
-        sim_backlog_update(&progress->queued_behind, progress->cluster);
-        progress->seen_straggler = progress__find_straggler(progress);
-        progress->seen_applied =
-            progress->cluster->machines[progress->seen_straggler].last_applied;
+        begin_last_quarter(progress);
     }
 }

@@ -8,6 +8,7 @@
 #include "sim/check/evidence.h"
 #include "sim/clients/clients.h"
 #include "sim/faults/operator.h"
+#include "sim/liveness/progress_internal.h"
 
 /* A cluster that is partly broken has at least this much time, however soon the
  * scenario wants progress when nothing is broken. */
@@ -89,6 +90,20 @@ static void look_at_elections(struct sim_served *served)
     }
 }
 
+static void look_at_followers(struct sim_served *served)
+{
+    const struct sim_cluster *cluster = served->progress->cluster;
+    if (cluster->now_us - served->sampled_us < served->grace_us / 4) {
+        return;
+    }
+    served->is_approaching = progress__has_come_nearer(
+        served->progress, &served->approach, served->goal, served->since_us);
+    sim_approach_sample(&served->approach, cluster);
+    served->sampled_us = cluster->now_us;
+    served->goal = served->log_end;
+    served->log_end = sim_backlog_mark(cluster).log_end;
+}
+
 static void look_at_clients(struct sim_served *served)
 {
     assert(served->since_us <= served->progress->cluster->now_us);
@@ -101,6 +116,7 @@ static void look_at_clients(struct sim_served *served)
     const struct sim_cluster *cluster = served->progress->cluster;
     struct sim_unserved unserved;
     if (cluster->now_us - served->since_us < served->within_us ||
+        served->is_approaching ||
         !sim_clients_find_unserved(served->progress->clients,
                                    cluster->now_us - served->within_us,
                                    &unserved) ||
@@ -157,6 +173,9 @@ void sim_served_look(struct sim_served *served, bool fault_ended)
     if (cluster->now_us >= served->next_look_us) {
         served->next_look_us = cluster->now_us + PAUSE_US;
         look_at_elections(served);
+        if (cluster->scenario->expect.waits_for_followers) {
+            look_at_followers(served);
+        }
         look_at_clients(served);
     }
 }

@@ -9,7 +9,10 @@
  *     answer to the same kind of request;
  *   - no more leaders are elected than there are nodes. With "settles",
  *     they count as soon as a wait for progress has succeeded, and
- *     succession.h also counts those before that. */
+ *     succession.h also counts those before that.
+ *
+ * With "waits_for_followers", clients may wait longer while a follower gets
+ * nearer (approach.h), because a commit may need that follower. */
 #ifndef SIM_SERVED_H
 #define SIM_SERVED_H
 
@@ -32,6 +35,14 @@ struct sim_served {
     bool counts_elections;     /* `grace_us` has passed since `since_us`. */
     uint64_t elections;        /* Number of elections when `grace_us` ended. */
     struct sim_succession succession; /* Used only with "settles". */
+    /* These are used only with "waits_for_followers". They are renewed after
+     * each quarter of `grace_us`. */
+    struct sim_approach approach;
+    uint64_t sampled_us;
+    /* The end of the longest log at that sample, and at the one before. A
+     * follower that is less far behind than that is not slow. */
+    uint64_t log_end, goal;
+    bool is_approaching; /* A follower got nearer in the latest quarter. */
 };
 
 /* Returns the initial state. All arguments must outlive it. */

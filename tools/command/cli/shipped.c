@@ -87,16 +87,29 @@ static char *operand_if_same(char *operand, const char *path)
     return operand;
 }
 
-char *shipped_operand(const char *path)
+/* Returns the part of `path` below the shipped folder, or NULL. */
+static const char *below_folder(const char *path)
 {
     if (path[0] != '/' || strstr(path, folder_name) == NULL) {
-        return sim_strdup(path);
+        return NULL;
     }
     char *folder = shipped_folder();
     size_t size = strlen(folder);
+    bool is_below = strncmp(path, folder, size) == 0 && path[size] == '/';
+    free(folder);
+    return is_below ? path + size + 1 : NULL;
+}
+
+bool shipped_has(const char *path)
+{
+    return below_folder(path) != NULL;
+}
+
+char *shipped_operand(const char *path)
+{
+    const char *below = below_folder(path);
     char *operand = NULL;
-    if (strncmp(path, folder, size) == 0 && path[size] == '/') {
-        const char *below = path + size + 1;
+    if (below != NULL) {
         operand = operand_if_same(
             sim_format("%.*s", (int)strcspn(below, "."), below), path);
         if (operand == NULL) {
@@ -104,7 +117,6 @@ char *shipped_operand(const char *path)
                 operand_if_same(sim_format("%s/%s", folder_name, below), path);
         }
     }
-    free(folder);
     return operand != NULL ? operand : sim_strdup(path);
 }
 

@@ -21,6 +21,9 @@ char *shipped_folder(void);
  * is missing is an error, and is not replaced by a shipped one. */
 char *shipped_find(const char *operand);
 
+/* Returns whether this is the absolute path of a shipped scenario. */
+bool shipped_has(const char *path);
+
 /* Returns an operand for `path` that also works on another machine, to be
  * freed: "test/churn" for the path that shipped_find() gives for that name. Any
  * other path is returned as it is. */

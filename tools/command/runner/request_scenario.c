@@ -11,6 +11,7 @@
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/scenario_files.h"
+#include "tools/command/cli/shipped.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/cli/text_file.h"
 #include "tools/command/compose/compose.h"
@@ -130,7 +131,23 @@ static char *describe(const char *path, char *bytes, size_t *size)
     return take_edited(&json, &text, bytes, size);
 }
 
-static char *adapt(const struct run_request *request,
+/* raftsim's own limit for progress is not meant to set a pace. A limit that the
+ * user gives stays strict. */
+static void wait_for_followers(const struct run_request *request, cJSON *tree)
+{
+    cJSON *expect = json_member(tree, "expect");
+    if (settings_have(&request->set, "expect", "progress_within") ||
+        cJSON_HasObjectItem(expect, "waits_for_followers") ||
+        strcmp(json_text_or_empty(expect, "progress_within"), "never") == 0) {
+        return;
+    }
+    cJSON_AddTrueToObject(
+        expect != NULL ? expect : cJSON_AddObjectToObject(tree, "expect"),
+        "waits_for_followers");
+}
+
+/* `is_own` says that the scenario is raftsim's, and not the user's. */
+static char *adapt(const struct run_request *request, bool is_own,
                    struct sim_remarks *changes, char *bytes, size_t *size)
 {
     cJSON *tree = settings_tree(bytes, *size);
@@ -150,6 +167,9 @@ static char *adapt(const struct run_request *request,
                            changes);
         }
         cJSON_Delete(set);
+        if (is_own) {
+            wait_for_followers(request, tree);
+        }
     }
     if (request->election_timeout_us > 0) {
         adapt_scale(tree, request->election_timeout_us);
@@ -345,7 +365,8 @@ char *run_request_edit(const struct run_request *request, const char *path,
         bytes = describe(path, bytes, size);
     }
     if (request->portable || request->election_timeout_us > 0) {
-        bytes = adapt(request, changes, bytes, size);
+        bytes = adapt(request, is_composed || shipped_has(path), changes, bytes,
+                      size);
     }
     bytes = add_continuation(request->continuation, bytes, size);
     return request->rules ? expect_rules(bytes, size) : bytes;

@@ -73,10 +73,15 @@ void shrink_expectations(struct cJSON *scenario, struct failure *failure)
         return;
     }
     keep_unmet(expect, FAILURE_WHOLE_RUN, failure,
-               (const char *const[]){"progress_within", "keeps_promises",
-                                     "despite_faults", "settles", "no_leaks",
-                                     "loses_no_request", NULL});
+               (const char *const[]){"progress_within", "waits_for_followers",
+                                     "keeps_promises", "despite_faults",
+                                     "settles", "no_leaks", "loses_no_request",
+                                     NULL});
     keep_unmet_windows(expect, failure);
+    /* Without it, a stall could shrink to a follower that is merely slow. */
+    if (!failure_is_stall(failure)) {
+        drop(expect, "waits_for_followers");
+    }
     if (expect->child == NULL) {
         drop(scenario, "expect");
     }
