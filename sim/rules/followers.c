@@ -57,12 +57,18 @@ static bool may_answer_earlier(const struct rule_step *s,
     return at != REC_NONE;
 }
 
+static bool has_leases(const struct rule_step *s)
+{
+    return s->r->options->lease_reads &&
+           (s->machine->type->features & SIM_FEATURE_LEASES) != 0;
+}
+
 /* Returns whether the node must not forget the leader: it knows it in its term,
  * or leases rely on it, also after a crash (dissertation, 6.4.1). */
 static bool must_heed_leader(const struct rule_step *s)
 {
     const struct sim_node_options *options = s->r->options;
-    return options->lease_reads ||
+    return has_leases(s) ||
            (s->before->leader != SIM_NONE &&
             (rules__receives(s, SIM_MESSAGE_PRE_VOTE_REQUEST) ||
              (options->check_quorum &&
@@ -107,9 +113,7 @@ static uint64_t heeding_time_us(const struct rule_step *s)
 {
     const struct sim_node_type *type = s->machine->type;
     const struct sim_node_options *options = s->r->options;
-    bool has_leases =
-        options->lease_reads && (type->features & SIM_FEATURE_LEASES) != 0;
-    return has_leases || (type->promises & SIM_PROMISES_TIMEOUTS) != 0
+    return has_leases(s) || (type->promises & SIM_PROMISES_TIMEOUTS) != 0
                ? options->election_timeout_min_us
                : options->heartbeat_interval_us;
 }

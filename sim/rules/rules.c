@@ -82,6 +82,15 @@ bool rules__grants(const struct rule_step *s, enum sim_message_kind kind)
     return false;
 }
 
+/* Returns whether the node puts safety at risk if it breaks the rule. */
+static bool guards_safety(const struct sim_rule *rule,
+                          const struct sim_recorder *rec, uint32_t node)
+{
+    return rule->kind == SIM_SAFETY &&
+           (!rule->leases_rely ||
+            (rec->machines[node].type->features & SIM_FEATURE_LEASES) != 0);
+}
+
 /* --- records ------------------------------------------------------------- */
 
 /* Returns whether a node that has had a failed call need not keep the rule. */
@@ -166,7 +175,8 @@ static const struct sim_rule *check_group(const struct sim_rule_group *group,
 {
     const struct sim_rule *end = group->rules + group->count;
     for (const struct sim_rule *rule = group->rules; rule < end; rule++) {
-        if ((safety_only && rule->kind != SIM_SAFETY) || !is_broken(rule, s)) {
+        if ((safety_only && !guards_safety(rule, s->rec, s->r->node)) ||
+            !is_broken(rule, s)) {
             continue;
         }
         if (is_on(rule, s->rec, s->r->node)) {
@@ -376,8 +386,8 @@ static const struct sim_rule *check_sent(const struct sim_recorder *rec,
      * only the message is unsafe. */
     const struct sim_rule *of_step =
         sim_rules_check_record(rec, sent->made, NULL);
-    if (of_step != NULL &&
-        (of_step->kind == SIM_SAFETY || rule->kind == SIM_AVAILABILITY)) {
+    if (of_step != NULL && (guards_safety(of_step, rec, sent->from) ||
+                            rule->kind == SIM_AVAILABILITY)) {
         return NULL;
     }
     if (how != NULL) {
@@ -493,9 +503,9 @@ static bool message_passes(const struct sim_recorder *rec, uint32_t number,
 
 static bool is_selected(const struct sim_recorder *rec,
                         const struct sim_rule *rule, bool safety_only,
-                        uint64_t step)
+                        uint32_t node, uint64_t step)
 {
-    return rule != NULL && (!safety_only || rule->kind == SIM_SAFETY) &&
+    return rule != NULL && (!safety_only || guards_safety(rule, rec, node)) &&
            (rec->only_rule == NULL ||
             strcmp(rule->name, rec->only_rule) == 0) &&
            !sim_survived_has_step(rec->survived, step);
@@ -507,13 +517,15 @@ bool sim_rules_find_more(const struct sim_recorder *rec,
     bool is_found = false;
     while (!is_found && cursor->n_records < rec->n_records) {
         uint32_t at = cursor->n_records++;
-        is_found = is_selected(rec, sim_rules_check_record(rec, at, NULL), true,
-                               sim_rec_get(rec, at)->step);
+        is_found =
+            is_selected(rec, sim_rules_check_record(rec, at, NULL), true,
+                        sim_rec_get(rec, at)->node, sim_rec_get(rec, at)->step);
     }
     while (!is_found && cursor->n_departed < rec->n_departed) {
         uint32_t i = rec->departed[cursor->n_departed++];
-        is_found = is_selected(rec, sim_rules_check_message(rec, i, NULL), true,
-                               rec->messages[i].left_step);
+        is_found =
+            is_selected(rec, sim_rules_check_message(rec, i, NULL), true,
+                        rec->messages[i].from, rec->messages[i].left_step);
     }
     return is_found;
 }
@@ -545,7 +557,8 @@ size_t sim_rules_find_violations(const struct sim_recorder *rec,
             safety_only && record_passes(rec, at, &filter)
                 ? NULL
                 : sim_rules_check_record(rec, at, NULL);
-        if (is_selected(rec, rule, safety_only, sim_rec_get(rec, at)->step)) {
+        if (is_selected(rec, rule, safety_only, sim_rec_get(rec, at)->node,
+                        sim_rec_get(rec, at)->step)) {
             count =
                 add_violation(violations, count,
                               (struct sim_rule_violation){rule, at, REC_NONE});
@@ -556,7 +569,8 @@ size_t sim_rules_find_violations(const struct sim_recorder *rec,
             safety_only && message_passes(rec, i, &filter)
                 ? NULL
                 : sim_rules_check_message(rec, i, NULL);
-        if (is_selected(rec, rule, safety_only, rec->messages[i].left_step)) {
+        if (is_selected(rec, rule, safety_only, rec->messages[i].from,
+                        rec->messages[i].left_step)) {
             count =
                 add_violation(violations, count,
                               (struct sim_rule_violation){rule, REC_NONE, i});

@@ -64,7 +64,7 @@ struct sim_rule {
      * violation may lie with a node that sent the leader a wrong response. */
     bool counts_majority;
     /* Leases rely on the rule: after a violation, a leader is not at fault for
-     * a stale lease. */
+     * a stale lease. For a node without leases, it is about availability. */
     bool leases_rely;
     /* Whether keeping the rule takes a save, so that a step is excused if a
      * save or an allocation fails in it. */

@@ -36,12 +36,16 @@ static bool term_falls(const struct rule_step *s)
 
 /* A fold: whether the node may believe that a leader exists (paper, 6). A newer
  * term makes it forget which node that is, but need not end that belief. Its
- * own campaign does. */
+ * own campaign does. After a restart, it cannot know whether it has just heard
+ * one. */
 static uint64_t believes_in_leader(const struct rec_visit *visit)
 {
     const struct rec_record *r = visit->r;
     if (r->view.role == SIM_LEADER || r->view.leader != SIM_NONE) {
         return true;
+    }
+    if (r->kind == REC_START) {
+        return r->disk.term > 0;
     }
     return r->kind == REC_STEP && r->view.role == SIM_FOLLOWER && visit->so_far;
 }
@@ -79,23 +83,26 @@ static bool may_ignore_candidates(const struct rule_step *s)
 
 /* Returns whether the message makes the node adopt its newer term. A pre-vote
  * is about a term that no node is in yet, and its refusal may name the same
- * term. TimeoutNow counts only from the leader that the node knows. */
+ * term. TimeoutNow counts only from the leader that the node knows. A node may
+ * drop a reply unread once it has left the role in which it asked. */
 static bool reveals_term(const struct rule_step *s)
 {
     const struct sim_message *message = &s->input->message;
     switch (message->kind) {
     case SIM_MESSAGE_APPEND_REQUEST:
-    case SIM_MESSAGE_APPEND_RESPONSE:
     case SIM_MESSAGE_INSTALL_REQUEST:
-    case SIM_MESSAGE_INSTALL_RESPONSE:
-    case SIM_MESSAGE_VOTE_RESPONSE:
     case SIM_MESSAGE_READ_REQUEST:
     case SIM_MESSAGE_READ_RESPONSE:
         return true;
+    case SIM_MESSAGE_APPEND_RESPONSE:
+    case SIM_MESSAGE_INSTALL_RESPONSE:
+        return s->before->role == SIM_LEADER;
+    case SIM_MESSAGE_VOTE_RESPONSE:
+        return s->before->role == SIM_CANDIDATE;
     case SIM_MESSAGE_VOTE_REQUEST:
         return !may_ignore_candidates(s);
     case SIM_MESSAGE_PRE_VOTE_RESPONSE:
-        return !message->granted &&
+        return !message->granted && s->before->role != SIM_LEADER &&
                message->term > s->after->hard_state.term + 1;
     case SIM_MESSAGE_OTHER:
     case SIM_MESSAGE_PRE_VOTE_REQUEST:

@@ -109,6 +109,15 @@ Test(rules, a_broken_rule_fails_under_its_name)
                    &broken_forgets_its_vote, "one_vote");
 }
 
+Test(rules, what_only_leases_rely_on_is_no_safety_rule_without_them)
+{
+    struct broken_type type = broken_claims_an_order;
+    type.base.features &= ~(uint32_t)SIM_FEATURE_LEASES;
+    struct sim_result result = run_by_rules(BROKEN_ELECTION, &type.base);
+    cr_expect_eq(result.verdict, SIM_VERDICT_AS_EXPECTED);
+    cr_expect_null(result.rule);
+}
+
 /* That breaks no safety property: it has the votes of a majority. */
 Test(rules, a_learner_that_leads_is_named_as_the_cause)
 {
