@@ -87,6 +87,8 @@ def print_row(case: Case, build: Build, result: Result) -> None:
     outcome = "no failure"
     if result.check:
         outcome = f"{result.topic}: {result.scenario}, seed {result.seed}: {result.check}"
+    if result.rule:
+        outcome += f" (breaks {result.rule} after {result.rule_seconds:.1f} s)"
     print(f"{case.name:36} {case.kind:6} {build.label} start {result.start} "
           f"{result.runs:6} runs {result.seconds:6.1f} s  {outcome}", flush=True)
 
@@ -148,6 +150,10 @@ def report_defects(title: str, trials: list[Trial], builds: list[Build], budget:
                     if old.is_found(budget) and not new.is_found(budget)]
             print(f"    time: {ratio:.2f} of {builds[0].label}'s")
             print(f"    lost: {counted(lost, shows_names)}")
+        if any(each.rule for each in results):
+            firsts = [each.first_failure() for each in results]
+            print(f"    with broken rules: {sum(each.is_found(budget) for each in firsts)}, "
+                  f"in {total_s(firsts, budget):.0f} s")
         if shows_names and found:
             topics = Counter(each.topic for each in found).most_common()
             print("    found by:", ", ".join(f"{topic} {n}" for topic, n in topics))
@@ -166,14 +172,15 @@ def report(cases: list[Case], builds: list[Build], budget: Budget,
         report_defects("Both parts", defects, builds, budget, False)
     for build in builds:
         if results := build.results_of(controls):
-            accused = [each.name for each in results if each.check]
+            accused = [each.name for each in results if each.check or each.rule]
             print(f"\nControls: {build.label} accuses {counted(accused)} in "
                   f"{len(results)} trials, with {sum(r.runs for r in results)} runs")
     last = builds[-1]
     if options.require is None:
-        return not any(each.check for each in last.results_of(controls))
+        return not any(each.check or each.rule for each in last.results_of(controls))
     found = sum(each.is_found(budget) for each in last.results_of(defects))
-    passed = sum(each.verdict == "passed" for each in last.results_of(controls))
+    passed = sum(each.first_failure().verdict == "passed"
+                 for each in last.results_of(controls))
     print(f"\nRequired: {options.require}% of the defects, and all controls. Found: "
           f"{found} of {len(defects)}. Passed: {passed} of {len(controls)}.")
     return 100 * found >= options.require * len(defects) and passed == len(controls)

@@ -32,6 +32,16 @@ The benchmark of the search, and its corpus.
   'new' has results of another build; choose a new label
   [1]
 
+## A broken rule is counted apart from harm (all)
+
+  $ { stored c-old-acks 121; stored c-old-votes 5 x; } | sed '1s/}/, "rule": "r", "rule_seconds": 2}/' >old.jsonl
+  $ benchmark old --only 'c-old-*' | pick 'finds|with broken'
+  old finds 1 (50.0%), and takes 125 s in all
+  with broken rules: 2, in 7 s
+  $ stored c 121 | sed 's/}/, "rule": "r"}/' >old.jsonl; benchmark old --only c | tail -n 1
+  Controls: old accuses 1 (c) in 1 trials, with 9 runs
+  [1]
+
 ## A scenario is needed if a defect is not found without it (all)
 
   $ benchmark $new --only lonely-leader --seconds inf --runs 500 | pick -o 'quiet-partitions'

@@ -1,4 +1,4 @@
-"""Measures one `raftsim test`, up to its first failure."""
+"""Measures `raftsim test`, up to its first failure and up to its first harm."""
 
 import contextlib
 import ctypes
@@ -10,7 +10,7 @@ import signal
 import subprocess
 import tempfile
 import time
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
@@ -27,6 +27,8 @@ class Budget:
 
 @dataclass
 class Result:
+    """The test that found harm, which is any failure but a broken rule, or found none."""
+
     name: str  # of the case
     start: int  # from 1
     runs: int
@@ -39,6 +41,17 @@ class Result:
     # The file, line and function of the marked statement, and then of its callers.
     marked: list[dict[str, Any]] = field(default_factory=list)
     changed: list[str] = field(default_factory=list)  # the functions with the defect
+    # If the test without waivers failed for a broken rule: its name, and that test's cost.
+    rule: str = ""
+    rule_runs: int = 0
+    rule_seconds: float = 0
+
+    def first_failure(self) -> "Result":
+        """Returns the result of the test without waivers."""
+        if not self.rule:
+            return self
+        return replace(self, check=self.rule, runs=self.rule_runs, verdict="failed",
+                       seconds=self.rule_seconds)
 
     def is_found(self, budget: Budget) -> bool:
         return (bool(self.check) and self.seconds <= budget.seconds
@@ -87,13 +100,28 @@ def run_timed(command: list[str], folder: Path, limit_s: float) -> float:
 
 def measure(raftsim: Path, name: str, node: str, start: int, budget: Budget,
             saved: Path, baseline: Path | None = None) -> Result:
-    """Tests a node, and saves a failed run. Raises RuntimeError without a verdict."""
+    """Tests a node, and saves a failed run. Raises RuntimeError without a verdict.
+
+    A broken rule ends a test before the search has shown whether it finds the harm. So the
+    test is repeated with that rule waived."""
+    options = ["--baseline", str(baseline)] if baseline else []
+    first = result = test_once(raftsim, name, node, start, budget, saved, options)
+    while result.rule:
+        options += ["--allow", result.rule]
+        result = test_once(raftsim, name, node, start, budget, saved, options)
+    if first.rule:
+        result.rule, result.rule_runs, result.rule_seconds = (
+            first.rule, first.runs, first.seconds)
+    return result
+
+
+def test_once(raftsim: Path, name: str, node: str, start: int, budget: Budget,
+              saved: Path, options: list[str]) -> Result:
     command = [str(raftsim), "test", "--node", node, "--jobs", "1", "--stop-after", "1",
-               "--no-shrink", "--quiet", "--json", "report", "--runs", str(budget.runs)]
+               "--no-shrink", "--quiet", "--json", "report", "--runs", str(budget.runs),
+               *options]
     if start > 1:
         command += ["--start-from", str((start - 1) * SEEDS_PER_START)]
-    if baseline:
-        command += ["--baseline", str(baseline)]
     with tempfile.TemporaryDirectory() as folder:
         seconds = run_timed(command, Path(folder), budget.seconds)
         try:
@@ -103,6 +131,9 @@ def measure(raftsim: Path, name: str, node: str, start: int, budget: Budget,
                 raise RuntimeError(Path(folder, "output").read_text()) from None
             return Result(name, start, 0, round(seconds, 2), "undecided")
         failure = next((each for each in report["findings"] if each["fails"]), None)
+        if failure and failure["result"] == "deviates":
+            return Result(name, start, report["runs"], round(seconds, 2), report["verdict"],
+                          rule=failure["check"])
         if failure and failure.get("saved"):
             saved.parent.mkdir(exist_ok=True)
             shutil.copy(Path(folder, failure["saved"]), saved)
