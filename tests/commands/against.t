@@ -254,9 +254,9 @@ The old build fails only with one node, and the new one also with more.
   $ late='s/raft->voted_for == 0 ||/raft->term > 20 || &/'
   $ deaf='s/^    if (message->term > raft->term) {/    if (message->term > raft->term \&\& message->type != APPENDED) {/'
   $ build old "$late"; build new "$late; $deaf"
-  $ titles() { pick -o '^(UNSAFE|deviates): [A-Za-z0-9 ]*[a-z]|^FAILED' | sed 's/Node ./Node N/'; }
+  $ titles() { pick -o '^(UNSAFE|DEVIATES): [A-Za-z0-9 ]*[a-z]|^FAILED' | sed 's/Node ./Node N/'; }
   $ check new/my.so --against old/my.so --runs 12 | tee out | titles; $(sed -n 's/^Next: //p' out) | pick -o 'Guilty step: .*' | sed 's/Node ./Node N/'
-  deviates: Node N ignores a higher term
+  DEVIATES: Node N ignores a higher term
   FAILED
   Guilty step: Node N ignores a higher term
   [1]
@@ -264,9 +264,9 @@ The old build fails only with one node, and the new one also with more.
 If no run has only that breach, the saved run ends at it.
 
   $ sweep new/my.so --against old/my.so --seeds 2..2 --rules --json r.json | tee out | titles; raftsim merge r.json | titles
-  deviates: Node N ignores a higher term
+  DEVIATES: Node N ignores a higher term
   FAILED
-  deviates: Node N ignores a higher term
+  DEVIATES: Node N ignores a higher term
   FAILED
   [1]
   $ show r.json "[(f['check'], f['standing']) for f in r['findings']]"
@@ -305,11 +305,11 @@ Both builds tick, and do not save a candidate's second campaign. They take the s
   $ check new/my.so --against old/my.so --stop-after 1 | brief | sed 's/;.*//'
   PASSED: 45 runs
 
-## A safety rule that only this build breaks fails, unless the other could not be checked for it (all)
+## A safety rule that only this build breaks fails, also if the other could not be checked for it (all)
 
   $ deaf='s/^    if (message->term > raft->term) {/    if (message->term > raft->term \&\& message->type != APPENDED) {/'
   $ build good ''; build old "$deaf"; build new "$deaf; $jitter"
-  $ rule() { check new/my.so --against "$@" | unwrap | pick -o 'seeds break this rule here, and none|could not be checked for [a-z_]*|PASSED|FAILED'; }
+  $ rule() { check new/my.so --against "$@" | unwrap | pick -o 'seeds break this rule here, and none|PASSED|FAILED'; }
   $ rule good/my.so
   seeds break this rule here, and none
   FAILED
@@ -321,8 +321,9 @@ Both builds tick, and do not save a candidate's second campaign. They take the s
   $ (cd good; sed -i 's/sim_adapter_send(node, to, &summary)/sim_adapter_send(node, to, \&(struct sim_message){.kind = SIM_MESSAGE_OTHER})/' my_node.c
   > cc -g -shared -fPIC -I"$(raftsim --includedir)" my_raft.c my_node.c -o my.so)
   $ rule good/my.so
-  could not be checked for higher_term_wins
-  PASSED
+  seeds break this rule here, and none
+  FAILED
+  [1]
 
 ## A new rule is not hidden by an old crash in the same runs (all)
 

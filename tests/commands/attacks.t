@@ -73,19 +73,14 @@ This one sends its new entry with the old ones, up to 64 in a message, whatever 
   "check":"election_safety.leader_without_majority"
   [1]
 
-## A broken safety rule without harm is in the last line, in JUnit and on GitHub (all)
+## A broken safety rule without harm fails in JUnit and on GitHub (all)
 
   $ [ -d ../build/tests/variants ] || exit 80
   $ export GITHUB_ACTIONS=true GITHUB_STEP_SUMMARY=summary.md
   $ raftsim test -qv --node ../build/tests/variants/alone-without-a-vote.so --runs 58 --no-shrink --junit junit.xml >out
-  $ pick -o '^::[^.]*|^PASSED[^(]*' <out; pick -o '^PASSED[^(]*' <summary.md
-  PASSED: 58 runs; majority_elects was broken, which fails with --rules
-  ::warning title=majority_elects::The safety rule majority_elects was broken, which fails with --rules
-  PASSED: 58 runs; majority_elects was broken, which fails with --rules
-  $ pick -o 'name="safety[^"]*|<skipped message="The safety[^.]*|failures="[0-9]*"' <junit.xml | uniq
-  failures="0"
-  name="safety rule majority_elects
-  <skipped message="The safety rule majority_elects was broken, which fails with --rules
+  [1]
+  $ pick -o '^::error[^:]*|^FAILED[^(]*' <out; pick -o '^FAILED[^(]*' <summary.md
+  $ pick -o '<failure type="[a-z]*"|failures="[0-9]*"' <junit.xml | uniq
 
 ## The floor has a machine that is silent from the start
 

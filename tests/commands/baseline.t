@@ -352,8 +352,8 @@ So does the harm of an attack.
   {'rule': 'one_vote', 'way': 'w', 'function': 'f'}  on election_safety.second_leader_in_term
   {'crash': 'a', 'function': 'f', 'callers': 'g', 'statement': 'assert(x);'}  on died
   {'crash': 'hang'}  on died
-  $ judge "$now $(finding "$vote, input='timer', callers='h'" $leaders 1)"
-  It counts as new: the baseline has such a failure in f < g, but this one is in f < h. If that code was only renamed or moved, update the baseline.
+  $ judge "$now $(finding "rule='one_vote', function='e', callers='h'" $leaders 1)"
+  It counts as new: the baseline has such a failure in f < g, but this one is in e < h. If that code was only renamed or moved, update the baseline.
   FAILED: 1 new cause in 100 runs; 3 known causes ended 9% of the runs
   [1]
 
@@ -411,24 +411,35 @@ An entry stays as long as it has runs of a topic that the update has not made.
   not seen: election_safety.second_leader_in_term
   PASSED: 100 runs; * topics not reached (glob)
 
-## Only a rule that the baseline has not seen broken gets a warning (all)
+## A baseline of format 3 accepts the rules that it lists, until an update gives them entries (all)
 
-  $ echo "$empty" >b.json; judge "$(breach one_vote)"
-  PASSED: 100 runs; one_vote was broken, which fails with --rules
-  $ edit b.json "b['broken_rules'] = ['one_vote']"; judge "$(breach one_vote)"
-  PASSED: 100 runs; * topics not reached (glob)
-  $ GITHUB_ACTIONS=true raftsim merge r.json --baseline b.json | grep -c '^::'
-  0
+  $ in_place() { breach one_vote "standing='new', broken_rules=['one_vote']" | sed "s/identity=dict(/&function='$1', /"; }
+  $ echo "$empty" >b.json; edit b.json "b['broken_rules'] = ['one_vote', 'durable_first']"
+  $ judge "$(breach one_vote "broken_rules=['one_vote']")" | cut -d';' -f1
+  PASSED: 100 runs
+  $ judge "$(breach own_term_commits "broken_rules=['own_term_commits']")" | last | cut -d';' -f1
+  FAILED: 1 new cause in 100 runs
   [1]
-  $ judge "$(breach one_vote "broken_rules=['one_vote', 'durable_first']")"
-  PASSED: 100 runs; one_vote was broken, which fails with --rules
-  $ raftsim merge r.json --baseline b.json | unwrap | pick -o 'The baseline has no run[^.]*'
-  The baseline has no run that breaks durable_first
+  $ judge "$(in_place f)" --update-baseline >out; edit b.json "print(b['version'], b['rules_by_name'])"
+  Wrote b.json with 1 cause, 1 of them new.
+  4 ['durable_first']
+  $ judge "$(in_place g)" | last | cut -d';' -f1
+  FAILED: 1 new cause in 100 runs
+  [1]
 
-## With --rules, a harmless breach can be known too (all)
+## Entries of format 3 for one statement become one, with all notes and runs (all)
+
+  $ judge "$(finding "$vote, input='timer'" $leaders 9)" --update-baseline &>out
+  $ edit b.json "b['version'] = 3; first = b['causes'][0]; first['note'] = 'One.'
+  > b['causes'].append(dict(first, note='Two.', identity=dict($vote, input='start', callers='g')))"
+  $ raftsim sweep leader-crash --seeds 1..1 --node builtin --baseline b.json --update-baseline &>out
+  $ edit b.json "[print(c['note'], *c['checks'].values()) for c in b['causes']]"
+  One. Two. {'churn': 18}
+
+## A harmless breach can be known too (all)
 
   $ toy 's/index > raft->committed && term_at(raft, index) == raft->term;/index > raft->committed;/'
-  $ check --rules --update-baseline | last; identities
+  $ check --update-baseline | last; identities
   Wrote b.json with 1 cause, 1 of them new.
   PASSED: 45 runs; 1 known cause ended 2% of the runs
   {'rule': 'own_term_commits', 'input': 'append_response', 'function': 'commit', 'callers': 'advance < take_answer < tick_receive'} False

@@ -8,7 +8,7 @@ The example in C, `raftsim init`, and adapters that are a struct sim_library.
   $ verdict() { raftsim test -j1 --runs required --stop-after 1 --no-shrink --node ./my.so "$@" 2>/dev/null; }
   $ play() { raftsim run "$@" --portable --rules --node ./my.so; }
   $ outcome() { play "$@" | pick '^(FAILED|BROKEN|AS EXP)'; }
-  $ headline() { verdict --rules "$@" | pick -o '^(UNSAFE|deviates): .*|^PASSED' | sed 's/[0-9][0-9]*/N/g'; }
+  $ headline() { verdict --rules "$@" | pick -o '^(UNSAFE|DEVIATES): .*|^PASSED' | sed 's/[0-9][0-9]*/N/g'; }
 
 ## init writes what help prints, and the bug is one line
 

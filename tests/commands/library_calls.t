@@ -13,7 +13,7 @@ Saves, sends and allocations that fail, through sim/library.h.
   >   raftsim sweep "$1" --seeds "1..$2" -j1 --portable --rules --node ./my.so 2>&1 | pick -o '^(PASSED|FAILED)'
   > }
   $ verdict() { raftsim test -j1 --runs required --stop-after 1 --no-shrink --node ./my.so "$@" 2>/dev/null; }
-  $ headline() { verdict "$@" | pick -o '^(UNSAFE|STALLS|BROKEN|deviates): .*|^PASSED' | sed 's/[0-9][0-9]*/N/g'; }
+  $ headline() { verdict "$@" | pick -o '^(UNSAFE|STALLS|BROKEN|DEVIATES): .*|^PASSED' | sed 's/[0-9][0-9]*/N/g'; }
   $ failing() { # CHANCES: writes a scenario in which they hold for a second
   >   echo '{"nodes": 3, "clients": 1, "duration": "2s", "expect": {"progress_within": "5s"},
   >     "faults": [{"at": "0s", "fail_calls": {"nodes": "all", '"$1"'}, "for": "1s"}]}' >s.json

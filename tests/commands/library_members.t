@@ -13,7 +13,7 @@ Changes of members and transfers of leadership, through sim/library.h.
   >   raftsim sweep "$1" --seeds "1..$2" -j1 --portable --rules --node ./my.so 2>&1 | pick -o '^(PASSED|FAILED)'
   > }
   $ verdict() { raftsim test -j1 --runs required --stop-after 1 --no-shrink --node ./my.so "$@" 2>/dev/null; }
-  $ headline() { verdict "$@" | pick -o '^(UNSAFE|STALLS|BROKEN|deviates): .*|^PASSED' | sed 's/[0-9][0-9]*/N/g'; }
+  $ headline() { verdict "$@" | pick -o '^(UNSAFE|STALLS|BROKEN|DEVIATES): .*|^PASSED' | sed 's/[0-9][0-9]*/N/g'; }
   $ assumes() { echo "s/\\.change = change,/& .type.assumes = $1,/"; }
   $ prints='s/^    struct change one =/__builtin_printf("asked: %u from %c to %c\\n", asked->server, "-LV"[asked->old_role], "-LV"[asked->role]); &/'
   $ requests() { RAFTSIM_PRINTS=1 play s.json 2>&1 | grep -Eo 'asked: .*|^(AS EXPECTED|FAILED)' | uniq; }

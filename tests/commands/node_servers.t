@@ -131,9 +131,9 @@ What packaged servers need of the native kit.
   FAILED
   [1]
   $ raftsim test --node threaded.py --runs 16 --no-shrink -j 2 2>/dev/null | unwrap |
-  >   pick -o 'deviates: The folder /cwd is not synced|folder_synced was broken|UNSAFE'
-  deviates: The folder /cwd is not synced
-  folder_synced was broken
+  >   pick -o 'DEVIATES: The folder /cwd is not synced|give --allow folder_synced|UNSAFE'
+  DEVIATES: The folder /cwd is not synced
+  give --allow folder_synced
   [1]
 
 ## A node cannot fill more memory than its machine has (all)

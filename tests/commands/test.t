@@ -254,19 +254,15 @@ This one votes for any log.
   FAILED: 1 cause
   [1]
 
-## A broken rule that attacks do not turn into harm is a deviation, unless --rules is given (all)
+## A broken rule that attacks do not turn into harm is a deviation, and fails (all)
 
 This one saves no vote while it is the only voter.
 
   $ alone() { check --node $variants/alone-without-a-vote.so --runs 58 --no-shrink "$@"; }
   $ alone >out; causes <out; unwrap <out | pick -o 'This was followed up with [^.]*'
-  [1] deviates from the paper: majority_elects
-  PASSED: 58 runs; majority_elects was broken, which fails with --rules
-  This was followed up with 4 attacks, and none of them violated safety
-  $ alone --rules | causes
-  [1] deviates from the paper: majority_elects
+  [1] DEVIATES from the paper: majority_elects
   FAILED: 1 cause in 58 runs
-  [1]
+  This was followed up with 4 attacks, and none of them violated safety
 
 ## A broken rule is followed up before the floor goes on (all)
 
@@ -328,7 +324,7 @@ This one counts entries of older terms too. Long before, it clears its vote once
   >   pick -o '^\[[^,]*|^With the same cause.*|^follow-up [A-Z]*'
   [1] UNSAFE: leader_completeness.new_leader_lacks_entry
   With the same cause: own_term_commits
-  [2] deviates from the paper: one_vote
+  [2] DEVIATES from the paper: one_vote
   follow-up UNSAFE
   [1]
 
@@ -368,11 +364,11 @@ One counts answers of its earlier term, and one keeps what it knew of its follow
   [1] UNSAFE: committed_on_quorum.committed_by_minority
   [1]
 
-## A deviation that the time leaves without a follow-up is no pass (all)
+## A waived deviation that the time leaves without a follow-up is no pass (all)
 
   $ check --node $tick --runs 58 --json whole.json | tail -n 1
   PASSED: 58 runs
-  $ sed 's/"findings":\[/&{"what":"expectation","kind":"\/expect\/keeps_rules","rule":"one_vote","text":"x","scenario":"x","place":0,"steps":1,"seed":"1"}/' \
+  $ sed 's/"findings":\[/&{"what":"expectation","kind":"\/expect\/keeps_rules","rule":"one_vote","allowed":true,"text":"x","scenario":"x","place":0,"steps":1,"seed":"1"}/' \
   >   whole.json >open.json
   $ raftsim merge -v open.json | unwrap | pick -o 'The test ended before this[^.]*|A rule about[^.]*|UNDECIDED'
   The test ended before this was followed up, so it may do harm

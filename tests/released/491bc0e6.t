@@ -40,6 +40,12 @@ failed save of its vote.
   $ last_word raftsim merge $stored/reports/against.json
   PASSED
 
+## A report that passed with a broken rule opens, and fails today
+
+  $ last_word raftsim merge $stored/reports/rule-passed.json
+  FAILED
+  [1]
+
 ## A failure of an adapter, and a shrunk scenario (all)
 
   $ adapter ''; replay adapter ./my.so

@@ -110,7 +110,6 @@ static struct finding finding_of(const struct world *world,
     reference_describe(&world->reference, &(struct findings){0}, &finding,
                        false);
     finding.other.has_risen = spec->has_risen;
-    finding.other.is_checked = spec->is_secondary;
     finding.other.is_searched = true;
     finding.other.is_found = world->is_old[spec->harm][spec->place];
     failed_run_free(&run);
@@ -166,7 +165,6 @@ static struct world world_new(uint64_t seed)
     struct world world = {sim_prng_stream(seed, SIM_STREAM_CRASH, 0, 0),
                           .mode = (enum mode)(seed % MODES)};
     world.reference.allow = &nothing;
-    world.reference.rules_fail = below(&world, 2) == 0;
     world.reference.baseline.path = world.mode == WITH_BASELINE ? "b" : NULL;
     world.reference.examiner.against =
         world.mode == WITH_OTHER_BUILD ? "o" : NULL;
@@ -213,7 +211,6 @@ static struct test_verdict shard_of(const struct world *world,
                                     uint32_t shards)
 {
     struct test_verdict verdict = {.node = sim_strdup("n"),
-                                   .rules = world->reference.rules_fail,
                                    .shards = shards_one(shard, shards),
                                    .required = {world->n_runs},
                                    .has_baseline =
@@ -320,7 +317,6 @@ Test(decision, all_outputs_of_a_sweep_agree)
             .scenarios = sim_calloc(N_TOPICS, sizeof *report.scenarios),
             .n_scenarios = N_TOPICS,
             .has_baseline = world.mode == WITH_BASELINE};
-        world.reference.rules_fail = true;
         for (uint32_t topic = 0; topic < N_TOPICS; topic++) {
             report.scenarios[topic].path = sim_strdup(paths[topic]);
         }
@@ -378,25 +374,27 @@ Test(decision, order_and_shards_change_nothing)
     }
 }
 
-/* The runs break one rule in f(), in g(), and in no known place. finding_of()
- * takes a secondary one as checked in the other build. */
-Test(decision, a_new_rule_fails_in_each_place_that_breaks_it)
+Test(decision, a_broken_rule_fails_unless_its_place_is_old)
 {
-    for (unsigned checked = 0; checked <= PLACES; checked++) {
-        struct world world = world_new(WITH_OTHER_BUILD);
-        world.reference.rules_fail = false;
+    for (enum mode mode = ALONE; mode < MODES; mode++) {
+        struct world world = world_new(mode);
+        uint64_t n_new = 0;
         world.n_runs = PLACES;
         for (unsigned place = 0; place < PLACES; place++) {
             world.runs[place] = (struct run_spec){
                 .fails = true,
-                .is_secondary = place == checked,
                 .harm = BREACH,
                 .place = place,
                 .examined = {.is_done = true,
-                             .comparison = COMPARISON_DIFFERENT}};
+                             .comparison = mode == WITH_OTHER_BUILD
+                                               ? COMPARISON_DIFFERENT
+                                               : COMPARISON_NONE}};
+            world.is_old[BREACH][place] &=
+                mode == WITH_BASELINE ||
+                (mode == WITH_OTHER_BUILD && place == 0);
+            n_new += !world.is_old[BREACH][place];
         }
-        cr_expect_eq(decision_of(&world).failed_runs,
-                     checked < PLACES ? PLACES : 0, "place %u", checked);
+        cr_expect_eq(decision_of(&world).failed_runs, n_new, "mode %d", mode);
         reference_clear(&world.reference);
     }
 }

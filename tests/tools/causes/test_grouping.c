@@ -29,7 +29,7 @@ struct finding_spec {
     enum sim_stall_kind stall;
     uint64_t runs;
     uint64_t line; /* Of the guilty statement; 0: each finding has its own. */
-    bool is_allowed, is_known, is_old_deviation;
+    bool is_allowed, is_known;
 };
 
 struct row {
@@ -58,7 +58,6 @@ static struct finding finding_of(const struct finding_spec *spec, size_t number)
     finding.runs[0] = spec->runs;
     finding.is_allowed = spec->is_allowed || spec->is_known;
     finding.standing = spec->is_known ? STANDING_KNOWN : STANDING_NONE;
-    finding.is_old_deviation = spec->is_old_deviation;
     failed_run_free(&run);
     return finding;
 }
@@ -106,9 +105,6 @@ Test(causes, findings_are_grouped_by_rule_function_and_harm)
          "11"},
         {"but not like a known one",
          {{UNSAFE, .rule = NULL}, {UNSAFE, "a", .is_known = true}},
-         "01"},
-        {"an old breach without harm hides no harm",
-         {{UNSAFE, "a", .is_old_deviation = true}, {UNSAFE, .rule = "a"}},
          "01"},
         {"another harm",
          {{ALSO_UNSAFE, .rule = NULL}, {UNSAFE, .rule = "a"}},

@@ -125,29 +125,30 @@ Test(verdict, another_run_is_advised_after_an_interrupt_but_not_after_an_error)
     cr_expect(read_back()->has_error);
 }
 
-Test(verdict, a_deviation_passes_after_its_follow_up_and_without_rules)
+Test(verdict, a_deviation_passes_only_if_it_is_waived_and_followed_up)
 {
     struct test_verdict *verdict = finished_verdict(&test, 1, 1);
     findings_add(&verdict->findings, deviation("churn", "churn"));
+    test_decide(verdict, NULL);
+    cr_expect_eq(test_n_failing_causes(verdict), 1);
+    cr_expect_eq(verdict->decision.exit_code, EXIT_UNEXPECTED);
+
+    verdict->findings.items[0].is_allowed = true;
     expect_undecided(TEST_DECIDED);
     verdict->findings.items[0].follow_up.is_over = false;
     expect_undecided(TEST_FOLLOW_UP_UNFINISHED);
     cr_expect_eq(test_why_undecided(read_back()), TEST_FOLLOW_UP_UNFINISHED);
-    verdict->rules = true;
-    test_decide(verdict, NULL);
-    cr_expect_eq(test_n_failing_causes(verdict), 1);
-    cr_expect_eq(verdict->decision.exit_code, EXIT_UNEXPECTED);
 }
 
 /* A run may break a second rule behind the first, and only its own shard knows
  * of that. So a waiver of the first does not help either. */
 Test(verdict, the_follow_up_of_one_shard_does_not_stand_in_for_another)
 {
-    for (unsigned i = 0; i < 4; i++) {
+    for (unsigned i = 0; i < 2; i++) {
         struct finding first = deviation("churn", "churn");
         struct finding second = deviation("churn", "churn");
-        first.is_allowed = second.is_allowed = i / 2 == 1;
-        second.follow_up.is_over = i % 2 == 1;
+        first.is_allowed = second.is_allowed = true;
+        second.follow_up.is_over = i == 1;
         findings_add(&finished_verdict(&test, 1, 2)->findings, first);
         findings_add(&finished_verdict(&other_test, 2, 2)->findings, second);
         cr_assert(test_verdict_merge(&test.verdict, &other_test.verdict, "r"));

@@ -43,6 +43,9 @@ struct baseline {
     char *schema;              /* The user's "$schema", or NULL. */
     struct baseline_runs runs; /* All runs of each topic's last update. */
     struct strvec broken_rules;
+    /* Those of `broken_rules` that any run may break, in any place, because a
+     * format before the fourth had no entry for a rule without harm. */
+    struct strvec rules_by_name;
     /* Those that a test had at its last update, as "test/churn". It is empty if
      * only sweeps have updated the file. */
     struct strvec scenarios;
@@ -82,6 +85,16 @@ struct baseline_check *baseline_add_check(struct baseline_entry *entry,
 uint64_t baseline_runs_of(const struct baseline_runs *runs, const char *topic);
 void baseline_set_runs(struct baseline_runs *runs, const char *topic,
                        uint64_t count);
+
+/* Adds runs of a topic to the check's count, up to all runs of that topic. */
+void baseline_add_hits(const struct baseline *baseline,
+                       struct baseline_check *check, const char *topic,
+                       uint64_t hits);
+
+/* Adds the note, the checks and the counts of `old` to `heir`. */
+void baseline_inherit(const struct baseline *baseline,
+                      struct baseline_entry *heir,
+                      const struct baseline_entry *old);
 
 void baseline_entry_free(struct baseline_entry *entry);
 

@@ -11,6 +11,7 @@
 #include "sim/base/json_pretty.h"
 #include "sim/base/json_write.h"
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "tools/command/causes/baseline.h"
 #include "tools/command/causes/format_1.h"
@@ -19,9 +20,10 @@
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/option_types.h"
 #include "tools/command/cli/output.h"
+#include "tools/command/failure/failed_run.h"
 
 #define FORMAT "raftsim baseline"
-#define FORMAT_VERSION 3u
+#define FORMAT_VERSION 4u
 
 const struct option_row baseline_rows[] = {
     {.name = "baseline",
@@ -96,6 +98,15 @@ uint64_t baseline_runs_of(const struct baseline_runs *runs, const char *topic)
     return 0;
 }
 
+void baseline_add_hits(const struct baseline *baseline,
+                       struct baseline_check *check, const char *topic,
+                       uint64_t hits)
+{
+    baseline_set_runs(&check->runs, topic,
+                      sim_min(baseline_runs_of(&check->runs, topic) + hits,
+                              baseline_runs_of(&baseline->runs, topic)));
+}
+
 void baseline_set_runs(struct baseline_runs *runs, const char *topic,
                        uint64_t count)
 {
@@ -110,6 +121,26 @@ void baseline_set_runs(struct baseline_runs *runs, const char *topic,
         runs->items[at] = item;
     } else if (count > 0) {
         SIM_INSERT(runs->items, runs->count, runs->capacity, at, item);
+    }
+}
+
+void baseline_inherit(const struct baseline *baseline,
+                      struct baseline_entry *heir,
+                      const struct baseline_entry *old)
+{
+    if (strstr(heir->note, old->note) == NULL) {
+        failed_run_set(&heir->note,
+                       sim_format("%s%s%s", heir->note,
+                                  heir->note[0] != '\0' ? " " : "", old->note));
+    }
+    for (size_t i = 0; i < old->n_checks; i++) {
+        const struct baseline_runs *runs = &old->checks[i].runs;
+        struct baseline_check *check =
+            baseline_add_check(heir, old->checks[i].name);
+        for (size_t k = 0; k < runs->count && !old->is_of_format_1; k++) {
+            baseline_add_hits(baseline, check, runs->items[k].name.text,
+                              runs->items[k].runs);
+        }
     }
 }
 
@@ -134,6 +165,7 @@ void baseline_clear(struct baseline *baseline)
     free(baseline->entries);
     free(baseline->schema);
     strvec_free(&baseline->broken_rules);
+    strvec_free(&baseline->rules_by_name);
     strvec_free(&baseline->scenarios);
 }
 
@@ -152,6 +184,7 @@ static const struct member file_members[] = {
     {"version", cJSON_IsNumber, "a number", true},
     {"causes", cJSON_IsArray, "a list", true},
     {"broken_rules", cJSON_IsArray, "a list", true},
+    {"rules_by_name", cJSON_IsArray, "a list", false},
     {"runs", cJSON_IsObject, "an object", true},
     {"scenarios", cJSON_IsArray, "a list", false},
     {0},
@@ -265,7 +298,8 @@ static bool read_entry(struct baseline *baseline, const cJSON *object)
     }
     bool is_of_format_1 =
         baseline->version == 1 || cJSON_IsTrue(json_member(object, "format_1"));
-    if (find_in_format(baseline, &identity, is_of_format_1) != NULL) {
+    if (baseline->version == FORMAT_VERSION &&
+        find_in_format(baseline, &identity, is_of_format_1) != NULL) {
         return refuse(baseline, pointer.text, "identity",
                       "an earlier cause has it too; remove one of them");
     }
@@ -320,6 +354,51 @@ static void supply_scenarios(struct baseline *baseline)
     }
 }
 
+/* The formats before the fourth have an entry for each input and each caller
+ * with which a statement broke a rule. */
+static void join_equal_entries(struct baseline *baseline)
+{
+    size_t n_kept = 0;
+    for (size_t i = 0; i < baseline->n_entries; i++) {
+        struct baseline_entry entry = baseline->entries[i];
+        const struct baseline kept = {.entries = baseline->entries,
+                                      .n_entries = n_kept};
+        struct baseline_entry *first =
+            find_in_format(&kept, &entry.identity, entry.is_of_format_1);
+        if (first == NULL) {
+            baseline->entries[n_kept++] = entry;
+        } else {
+            baseline_inherit(baseline, first, &entry);
+            baseline_entry_free(&entry);
+        }
+    }
+    baseline->n_entries = n_kept;
+}
+
+static bool counts_check(const struct baseline *baseline, const char *name)
+{
+    for (size_t i = 0; i < baseline->n_entries; i++) {
+        const struct baseline_entry *entry = &baseline->entries[i];
+        for (size_t k = 0; k < entry->n_checks; k++) {
+            if (strcmp(entry->checks[k].name, name) == 0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* They have an entry for a rule without harm only if --rules was given. */
+static void supply_rules_by_name(struct baseline *baseline)
+{
+    for (size_t i = 0; i < baseline->broken_rules.count; i++) {
+        const char *name = baseline->broken_rules.items[i];
+        if (name[0] != '/' && !counts_check(baseline, name)) {
+            strvec_add(&baseline->rules_by_name, "%s", name);
+        }
+    }
+}
+
 static bool read_file(struct baseline *baseline, const cJSON *object)
 {
     if (strcmp(json_text_or_empty(object, "format"), FORMAT) != 0) {
@@ -344,6 +423,8 @@ static bool read_file(struct baseline *baseline, const cJSON *object)
     baseline->schema = schema != NULL ? sim_strdup(schema) : NULL;
     if (!read_names(baseline, object, "broken_rules",
                     &baseline->broken_rules) ||
+        !read_names(baseline, object, "rules_by_name",
+                    &baseline->rules_by_name) ||
         !read_names(baseline, object, "scenarios", &baseline->scenarios)) {
         return false;
     }
@@ -357,6 +438,10 @@ static bool read_file(struct baseline *baseline, const cJSON *object)
         if (!read_entry(baseline, item)) {
             return false;
         }
+    }
+    if (baseline->version < 4) {
+        join_equal_entries(baseline);
+        supply_rules_by_name(baseline);
     }
     return true;
 }
@@ -465,6 +550,9 @@ bool baseline_write(struct baseline *baseline)
     }
     sim_json_close_list(json);
     json_put_strings(json, "broken_rules", &baseline->broken_rules);
+    if (baseline->rules_by_name.count > 0) {
+        json_put_strings(json, "rules_by_name", &baseline->rules_by_name);
+    }
     put_runs(json, "runs", &baseline->runs);
     if (baseline->scenarios.count > 0) {
         json_put_strings(json, "scenarios", &baseline->scenarios);

@@ -10,7 +10,6 @@
 #include <unistd.h>
 
 #include "sim/base/memory.h"
-#include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "tools/command/causes/baseline.h"
 #include "tools/command/causes/format_1.h"
@@ -36,25 +35,6 @@ static bool is_easiest(const struct findings *findings,
     return finding->may_be_old;
 }
 
-static void inherit(struct baseline_entry *heir,
-                    const struct baseline_entry *old)
-{
-    if (strstr(heir->note, old->note) == NULL) {
-        failed_run_set(&heir->note,
-                       sim_format("%s%s%s", heir->note,
-                                  heir->note[0] != '\0' ? " " : "", old->note));
-    }
-    for (size_t i = 0; i < old->n_checks; i++) {
-        const struct baseline_runs *runs = &old->checks[i].runs;
-        struct baseline_check *check =
-            baseline_add_check(heir, old->checks[i].name);
-        for (size_t k = 0; k < runs->count && !old->is_of_format_1; k++) {
-            baseline_set_runs(&check->runs, runs->items[k].name.text,
-                              runs->items[k].runs);
-        }
-    }
-}
-
 /* Gives the finding an entry with its present identity. That inherits from
  * those of the first `n_old` entries that had the cause in format 1 or under a
  * former name. Returns whether the cause is new. */
@@ -74,7 +54,7 @@ static bool add_entry(struct baseline *baseline, size_t n_old,
     for (size_t i = 0; i < n_old; i++) {
         const struct baseline_entry *old = &baseline->entries[i];
         if (old != entry && baseline_covers(old, finding)) {
-            inherit(entry, old);
+            baseline_inherit(baseline, entry, old);
             is_new = false;
         }
     }
@@ -174,16 +154,13 @@ static void recount(struct baseline *baseline, const struct findings *findings,
         struct baseline_entry *entry =
             baseline_find(baseline, &finding->identity);
         assert(entry != NULL);
-        struct baseline_runs *runs =
-            &baseline_add_check(entry, failure_lasting_check(&finding->id))
-                 ->runs;
+        struct baseline_check *check =
+            baseline_add_check(entry, failure_lasting_check(&finding->id));
         for (uint32_t topic = 0; topic < topics->count; topic++) {
-            const char *name = topics->items[topic].name.text;
-            uint64_t hits = baseline_runs_of(runs, name) + finding->runs[topic];
-            baseline_set_runs(
-                runs, name,
-                sim_min(hits, baseline_runs_of(&baseline->runs, name)));
+            baseline_add_hits(baseline, check, topics->items[topic].name.text,
+                              finding->runs[topic]);
         }
+        strvec_remove(&baseline->rules_by_name, finding->id.rule);
     }
 }
 

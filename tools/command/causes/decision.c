@@ -47,49 +47,13 @@ static enum finding_standing standing_in_other(const struct findings *findings,
                : STANDING_OLD;
 }
 
-/* Returns whether the finding fails if there is nothing to compare it with. */
-static bool fails_alone(const struct finding *finding,
-                        const struct criteria *criteria)
-{
-    return criteria->is_sweep ||
-           (finding->result != TEST_UNDECIDED &&
-            (finding->result != TEST_DEVIATES || criteria->rules_fail));
-}
-
-/* Returns whether the other build is known to keep the finding's rules. The
- * evidence of one place counts for each finding with the same harm and rules,
- * because a run without a known place may have joined any of them. */
-static bool is_kept_in_other(const struct findings *findings,
-                             const struct finding *finding)
-{
-    bool is_kept = finding->other.is_checked;
-    for (size_t i = 0; i < findings->count; i++) {
-        const struct finding *other = &findings->items[i];
-        is_kept |= other->is_by_name && finding_is_same_harm(other, finding) &&
-                   strvec_equal(&other->broken_rules, &finding->broken_rules) &&
-                   other->other.is_searched && other->other.is_checked;
-    }
-    return is_kept;
-}
-
-static enum finding_standing standing_by_name(const struct findings *findings,
-                                              const struct finding *finding,
+static enum finding_standing standing_by_name(const struct finding *finding,
                                               const struct criteria *criteria)
 {
-    if (finding->new_rules.count == 0) {
-        return !fails_alone(finding, criteria) ? STANDING_NONE
-               : has_baseline(criteria)        ? STANDING_KNOWN
-                                               : STANDING_OLD;
-    }
-    if (has_baseline(criteria)) {
+    if (finding->new_rules.count > 0) {
         return STANDING_NEW_RULE;
     }
-    if (!finding->other.is_searched) {
-        return STANDING_OPEN;
-    }
-    /* A commit that only lets raftsim see more has broken nothing. */
-    return is_kept_in_other(findings, finding) ? STANDING_NEW_RULE
-                                               : STANDING_NONE;
+    return has_baseline(criteria) ? STANDING_KNOWN : STANDING_OLD;
 }
 
 static enum finding_standing standing_of(const struct findings *findings,
@@ -97,7 +61,7 @@ static enum finding_standing standing_of(const struct findings *findings,
                                          const struct criteria *criteria)
 {
     if (finding->is_by_name) {
-        return standing_by_name(findings, finding, criteria);
+        return standing_by_name(finding, criteria);
     }
     if (!finding->may_be_old) {
         return STANDING_NONE;
@@ -121,10 +85,11 @@ static void set_standing(struct finding *finding,
     if (finding->may_be_old || finding->is_by_name) {
         finding->is_allowed = finding_is_known(finding);
     }
-    finding->fails =
-        (fails_alone(finding, criteria) || standing == STANDING_NEW_RULE) &&
-        !finding->is_allowed && standing != STANDING_OPEN &&
-        standing != STANDING_UNCONFIRMED;
+    bool is_failure = criteria->is_sweep || finding->result != TEST_UNDECIDED ||
+                      standing == STANDING_NEW_RULE;
+    finding->fails = is_failure && !finding->is_allowed &&
+                     standing != STANDING_OPEN &&
+                     standing != STANDING_UNCONFIRMED;
 }
 
 static bool is_old_name(const struct findings *findings, const char *name,
@@ -159,10 +124,6 @@ void decision_judge(const struct findings *findings, struct finding *finding,
          finding->standing == STANDING_UNCONFIRMED)) {
         set_standing(finding, STANDING_NEW_RULE, criteria);
     }
-    finding->is_old_deviation =
-        finding->standing == STANDING_NONE &&
-        finding->result == TEST_DEVIATES && finding->new_rules.count == 0 &&
-        is_old_name(findings, finding->id.rule, criteria);
 }
 
 /* --- all findings --------------------------------------------------------- */

@@ -23,10 +23,8 @@ struct run_account {
 struct criteria {
     const struct baseline *baseline; /* NULL, or without a `path`, for none. */
     struct run_account runs;
-    bool
-        is_sweep; /* Any missed expectation fails, and the highest code wins. */
-    bool rules_fail; /* In a test, a rule that is broken without harm fails. */
-    bool is_shard;   /* Other shards have the rest of the runs. */
+    bool is_sweep;      /* A run at a limit fails, and the highest code wins. */
+    bool is_shard;      /* Other shards have the rest of the runs. */
     bool is_incomplete; /* The command has its own reason not to pass. */
     /* The highest exit code of what has failed without being a finding. */
     enum exit_code other_code;

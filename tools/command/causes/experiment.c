@@ -21,7 +21,6 @@
 #include "tools/command/jobs/plan.h"
 #include "tools/command/jobs/progress.h"
 #include "tools/command/program/program.h"
-#include "tools/command/statistics/rates.h"
 
 /* The runs that have raised a suspicion must not also confirm it, so the seeds
  * begin after those that a search usually has. */
@@ -35,12 +34,6 @@
 #define MAX_SEEDS 500u
 #define MAX_SEEDS_OF_PROGRAM 100u
 
-/* A failure is clearly more frequent here if its runs are less likely than
- * this, as ten against none are. A harmless change of timing can move a rate
- * within one scenario, so it also has to grow by a factor. */
-#define MIN_CHANCE 1e-3
-#define MIN_FACTOR 5u
-
 /* A new defect can have the identity of an old one, and show in other
  * scenarios. So the 1st, 4th, 16th and so on of a cause's runs that only this
  * build fails each get an experiment. The more runs the new defect fails, the
@@ -51,8 +44,6 @@ struct seed_result {
     bool is_hit;     /* The run has the finding's failure. */
     bool ends_early; /* That or another failure has ended it. */
     uint64_t steps;
-    uint32_t off_reasons; /* SIM_OFF_... */
-    uint32_t lacks;       /* SIM_FEATURE_... */
 };
 
 /* One build's runs of one round. */
@@ -170,10 +161,7 @@ static bool is_compared(const struct finding *finding)
 static bool is_shown(const struct experiment *self,
                      const struct finding *finding)
 {
-    return finding->is_by_name
-               ? strvec_has(&self->findings->other.broken_rules,
-                            finding->id.rule)
-               : decision_evidence(self->findings, finding).is_found;
+    return decision_evidence(self->findings, finding).is_found;
 }
 
 static bool may_show(const struct experiment *self,
@@ -280,9 +268,7 @@ static void count_run(const struct experiment *self, uint64_t position,
     self->round->seeds[position % SEEDS_PER_ROUND] = (struct seed_result){
         .is_hit = has_alike(self, outcome),
         .ends_early = outcome_ends_early(outcome),
-        .steps = has_died ? outcome->death_step : outcome->steps,
-        .off_reasons = outcome->off_reasons,
-        .lacks = outcome->lacks};
+        .steps = has_died ? outcome->death_step : outcome->steps};
 }
 
 static void take_batch(struct plan *plan, const struct plan_batch *batch,
@@ -415,23 +401,18 @@ static bool escapes(const struct seed_result *run,
                             (rival->steps > 0 && run->steps >= rival->steps));
 }
 
-static bool is_checked_alike(const struct seed_result *there,
-                             const struct seed_result *here)
-{
-    return there->off_reasons != OUTCOME_REASONS_UNKNOWN &&
-           here->off_reasons != OUTCOME_REASONS_UNKNOWN &&
-           (there->off_reasons & ~here->off_reasons) == 0 &&
-           (there->lacks & ~here->lacks) == 0;
-}
-
 static bool is_clearly_more_frequent(const struct paired_runs *pairs)
 {
-    const struct rates_stratum rates = {.old_hits = pairs->only_there,
-                                        .old_runs = pairs->seeds,
-                                        .new_hits = pairs->only_here,
-                                        .new_runs = pairs->seeds};
-    return pairs->only_here > MIN_FACTOR * pairs->only_there &&
-           rates_chance_of_share(&rates) < MIN_CHANCE;
+    return pairs->here >= EXPERIMENT_MIN_FACTOR * pairs->there &&
+           paired_runs_show_rise(pairs);
+}
+
+/* Returns whether a rise is certain, and so far below the factor that further
+ * seeds would not reach it. */
+static bool is_small_rise(const struct paired_runs *pairs)
+{
+    return pairs->here < EXPERIMENT_MIN_FACTOR / 2 * pairs->there &&
+           paired_runs_show_rise(pairs);
 }
 
 static void add_seed(struct finding_in_other *other,
@@ -443,7 +424,6 @@ static void add_seed(struct finding_in_other *other,
     other->own.there += there->is_hit;
     other->own.only_here += here->is_hit && escapes(there, here);
     other->own.only_there += there->is_hit && escapes(here, there);
-    other->is_checked |= escapes(there, here) && is_checked_alike(there, here);
 }
 
 static bool needs_round(const struct experiment *self)
@@ -453,7 +433,7 @@ static bool needs_round(const struct experiment *self)
     uint64_t rounds = pairs->seeds / SEEDS_PER_ROUND;
     bool is_old = is_shown(self, finding);
     if (finding->other.has_risen || failure_is_hang(&finding->id) ||
-        (is_old && finding->other.sample == 0)) {
+        (is_old && (finding->other.sample == 0 || is_small_rise(pairs)))) {
         return false;
     }
     if (!is_old && may_vary(self, finding)) {
@@ -535,20 +515,13 @@ static bool search_other_build(struct experiment *self, struct finding *finding)
 
 /* --- all findings --------------------------------------------------------- */
 
-static void judge(const struct experiment *self, struct finding *finding)
-{
-    const struct criteria criteria = {.rules_fail =
-                                          self->reference->rules_fail};
-    decision_judge(self->findings, finding, &criteria);
-}
-
 /* The other findings then cannot change the verdict, unless another shard shows
  * this one to be old. */
 static bool has_new_failure(const struct experiment *self)
 {
     for (size_t i = 0; i < self->findings->count; i++) {
         struct finding *finding = &self->findings->items[i];
-        judge(self, finding);
+        decision_judge(self->findings, finding, &(struct criteria){0});
         if (finding->fails && !self->reference->is_shard) {
             return true;
         }
@@ -560,8 +533,8 @@ static bool has_new_failure(const struct experiment *self)
  * likeliest to be the commit's own. */
 static bool comes_first(const struct finding *a, const struct finding *b)
 {
-    if (a->is_by_name != b->is_by_name) {
-        return b->is_by_name;
+    if ((a->result == TEST_DEVIATES) != (b->result == TEST_DEVIATES)) {
+        return b->result == TEST_DEVIATES;
     }
     if ((a->other.sample > 0) != (b->other.sample > 0)) {
         return a->other.sample > 0;
@@ -599,8 +572,7 @@ static bool decide_all(struct experiment *self, bool *is_done)
             return false;
         }
         struct finding_in_other *other = &finding->other;
-        other->is_searched = other->has_risen || is_shown(self, finding) ||
-                             (finding->is_by_name && !other->is_checked);
+        other->is_searched = other->has_risen || is_shown(self, finding);
     }
 
     memset(is_done, 0, self->findings->count * sizeof *is_done);

@@ -18,6 +18,10 @@
 #include "tools/command/causes/reference.h"
 #include "tools/command/causes/tracer.h"
 
+/* A harmless change of timing can move the rate of an old defect. So a failure
+ * is clearly more frequent only if so many times as many seeds have it here. */
+#define EXPERIMENT_MIN_FACTOR 4u
+
 /* Returns the `other.sample` of the finding of a single run, which is about to
  * be added to the findings. */
 uint64_t experiment_sample(const struct findings *findings,

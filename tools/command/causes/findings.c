@@ -13,13 +13,26 @@ const struct test_label test_labels[TEST_RESULTS] = {
     [TEST_ALLOWED] = {"allowed", "allowed", TERMINAL_CAUTION},
     [TEST_KNOWN] = {"known", "known", TERMINAL_CAUTION},
     [TEST_OLD] = {"old", "old", TERMINAL_CAUTION},
-    [TEST_DEVIATES] = {"deviates", "deviates", TERMINAL_CAUTION},
+    [TEST_DEVIATES] = {"deviates", "DEVIATES", TERMINAL_BAD},
     [TEST_UNDECIDED] = {"undecided", "undecided", TERMINAL_CAUTION},
     [TEST_BROKEN] = {"broken", "BROKEN", TERMINAL_BAD},
     [TEST_DISOBEYS] = {"disobeys", "DISOBEYS", TERMINAL_BAD},
     [TEST_STALLS] = {"stalls", "STALLS", TERMINAL_BAD},
     [TEST_UNSAFE] = {"unsafe", "UNSAFE", TERMINAL_BAD},
 };
+
+/* A rise is beyond chance if it is less likely than this, as ten seeds against
+ * none are. */
+#define MIN_CHANCE 1e-3
+
+bool paired_runs_show_rise(const struct paired_runs *pairs)
+{
+    const struct rates_stratum rates = {.old_hits = pairs->only_there,
+                                        .old_runs = pairs->seeds,
+                                        .new_hits = pairs->only_here,
+                                        .new_runs = pairs->seeds};
+    return rates_chance_of_share(&rates) < MIN_CHANCE;
+}
 
 /* --- one finding ---------------------------------------------------------- */
 
@@ -335,17 +348,21 @@ static void join(struct finding *there, struct finding *finding)
     join_follow_ups(&there->follow_up, &finding->follow_up);
     join_broken_rules(&there->broken_rules, &finding->broken_rules);
     there->other.runs_only_here += finding->other.runs_only_here;
-    there->other.is_checked |= finding->other.is_checked;
     there->other.is_searched |= finding->other.is_searched;
     there->other.is_found |= finding->other.is_found;
     there->other.is_rare_stall |= finding->other.is_rare_stall;
     there->other.is_alike &= finding->other.is_alike;
-    if (identity_fits(&there->identity, &finding->identity)) {
+
+    /* The input and the callers in an identity are those of the example. */
+    bool is_better = has_better_example(finding, there);
+    if (identity_compare(&there->identity, &finding->identity) == 0
+            ? is_better
+            : identity_fits(&there->identity, &finding->identity)) {
         there->identity = finding->identity;
     }
 
     struct finding_example other = finding->example;
-    if (has_better_example(finding, there)) {
+    if (is_better) {
         other = there->example;
         there->example = finding->example;
         there->other.own = finding->other.own;

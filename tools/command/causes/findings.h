@@ -107,6 +107,9 @@ struct paired_runs {
     uint64_t only_here, only_there;
 };
 
+/* Returns whether it is more frequent here, by any factor, beyond chance. */
+bool paired_runs_show_rise(const struct paired_runs *pairs);
+
 /* The evidence on a finding whose runs are not identical in the other build. */
 struct finding_in_other {
     uint64_t signature; /* See identity_signature(); 0 without that build. */
@@ -118,8 +121,6 @@ struct finding_in_other {
     bool is_found;      /* That build has shown its cause in any run. */
     bool is_rare_stall; /* It is found only by the kind of its stall. */
     bool is_searched;   /* The search for that is over. */
-    bool is_checked; /* A whole run there was checked for each rule that can be
-                        checked here. */
     uint64_t n_runs; /* All that it has made. The decision sets this. */
 };
 
@@ -157,8 +158,6 @@ struct finding {
     enum finding_standing standing;
     struct strvec new_rules;    /* Those of `broken_rules` that are not old. */
     struct rates_stratum rates; /* Of its cause and check: then, and now. */
-    /* Its runs did no harm, and broke only rules that the baseline has. */
-    bool is_old_deviation;
     bool is_skipped; /* It is open, but another finding fails anyway. */
 };
 

@@ -105,8 +105,8 @@ static bool is_marked_at_same_line(const struct finding *a,
 }
 
 /* Returns whether to show the finding under `first`. One that fails is never
- * put under one that does not, and harm is never hidden by an old breach
- * without harm. Those that --allow waives are only named by their checks. */
+ * put under one that does not. Those that --allow waives are only named by
+ * their checks. */
 static bool belongs_under(const struct finding *finding,
                           const struct finding *first, bool has_same_identity)
 {
@@ -123,7 +123,6 @@ static bool belongs_under(const struct finding *finding,
         return true;
     }
     return (first->fails || !finding->fails) &&
-           (!first->is_old_deviation || finding->is_old_deviation) &&
            first->is_allowed == finding->is_allowed &&
            finding_is_known(first) == finding_is_known(finding) &&
            (has_same_identity || is_marked_at_same_line(first, finding));

@@ -83,7 +83,6 @@ static const struct field other_fields[] = {
     {"rare_stall", FIELD_FLAG, FINDING_AT(other.is_rare_stall), FIELD_IF_SET},
     {"sample", FIELD_NUMBER, FINDING_AT(other.sample), FIELD_IF_SET},
     {"risen", FIELD_FLAG, FINDING_AT(other.has_risen), FIELD_IF_SET},
-    {"checked", FIELD_FLAG, FINDING_AT(other.is_checked), FIELD_IF_SET},
     {0},
 };
 
@@ -150,6 +149,9 @@ static bool read_evidence(struct finding *finding, const cJSON *item)
     const cJSON *against = json_member(item, "against");
     const cJSON *run = json_member(item, "run");
     bool is_judged = json_member(item, "standing") != NULL;
+    /* Up to release 1.4.0, a test compared broken rules only by their names. */
+    finding->is_by_name |= finding->result == TEST_DEVIATES && !is_judged &&
+                           finding->broken_rules.count > 0;
     finding->may_be_old = is_judged && !finding->is_by_name;
     finding->is_allowed = finding->is_allowed && !is_judged;
     examined->is_done = !cJSON_IsTrue(json_member(item, "unexamined"));

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "sim/base/text.h"
+#include "tools/command/causes/experiment.h"
 #include "tools/command/failure/failure.h"
 
 bool known_apply(struct baseline *baseline, struct findings *findings,
@@ -67,7 +68,8 @@ static void add_seeds(struct sim_text *text, const struct finding *finding)
     const struct paired_runs *own = &finding->other.own;
     sim_text_add(text, "%" PRIu64 " of %" PRIu64 " seeds %s here, and ",
                  own->here, own->seeds,
-                 finding->is_by_name ? "break this rule" : "fail in this way");
+                 finding->result == TEST_DEVIATES ? "break this rule"
+                                                  : "fail in this way");
     if (own->there == 0) {
         sim_text_put(text, "none on the other build");
     } else {
@@ -99,8 +101,8 @@ static void add_why_new(struct sim_text *text, const struct finding *finding)
         add_other_place(text, finding);
     } else if (is_compared(finding) && !other->has_risen) {
         sim_text_add(text, "the other build has not %s in %s",
-                     finding->is_by_name ? "broken this rule"
-                                         : "failed in this way",
+                     finding->result == TEST_DEVIATES ? "broken this rule"
+                                                      : "failed in this way",
                      sim_count(other->n_runs, "run").text);
         add_doubt(text, &other->own);
     }
@@ -127,10 +129,6 @@ static void add_rise(struct sim_text *text, const struct finding *finding)
 
 static void add_new_names(struct sim_text *text, const struct finding *finding)
 {
-    if (is_compared(finding) && finding->is_by_name) {
-        add_why_new(text, finding);
-        return;
-    }
     sim_text_put(text, finding->new_rules.items[0][0] == '/'
                            ? "its runs miss what was met before, "
                            : "its runs break a rule that was kept before, ");
@@ -240,6 +238,26 @@ static bool has_ambiguous_end(const struct findings *findings)
     return false;
 }
 
+/* Adds a note if the rate of the old cause has risen in an experiment. */
+static void add_small_rise(struct strvec *notes,
+                           const struct findings *findings, size_t cause)
+{
+    for (size_t i = 0; i < findings->count; i++) {
+        const struct finding *finding = &findings->items[i];
+        if (finding->cause == cause && finding->standing == STANDING_OLD &&
+            paired_runs_show_rise(&finding->other.own)) {
+            struct sim_text text = {0};
+            sim_text_add(&text, "An old failure has become more frequent: %s. ",
+                         finding_title(finding));
+            add_seeds(&text, finding);
+            sim_text_add(&text, ". It would count as new at %u times as many.",
+                         EXPERIMENT_MIN_FACTOR);
+            strvec_take(notes, text.bytes);
+            return;
+        }
+    }
+}
+
 static void add_comparison_notes(struct strvec *notes,
                                  const struct findings *findings)
 {
@@ -248,6 +266,7 @@ static void add_comparison_notes(struct strvec *notes,
         const struct finding *finding = &findings->items[i];
         n_skipped +=
             finding->is_skipped && findings_is_cause(findings, finding);
+        add_small_rise(notes, findings, i);
     }
     if (n_skipped > 0) {
         strvec_add(notes,
@@ -267,18 +286,12 @@ struct strvec known_notes(const struct findings *findings)
 
     add_comparison_notes(&notes, findings);
 
-    struct strvec new_rules = {0};
     struct strvec survived = {0};
     struct strvec renamed = {0};
     struct strvec untraced = {0};
     bool has_other_stall = false;
     for (size_t i = 0; i < findings->count; i++) {
         const struct finding *finding = &findings->items[i];
-        for (size_t k = 0;
-             finding->standing == STANDING_NONE && k < finding->new_rules.count;
-             k++) {
-            add_once(&new_rules, finding->new_rules.items[k]);
-        }
         if (finding_is_known(finding) && finding->example.run.is_survived) {
             add_once(&survived, failure_titled(finding->id.what).text);
         }
@@ -296,11 +309,6 @@ struct strvec known_notes(const struct findings *findings)
             add_once(&renamed, finding->identity.parts[IDENTITY_FUNCTION]);
         }
     }
-    add_list_note(&notes,
-                  findings->other.node != NULL
-                      ? "The other build could not be checked for "
-                      : "The baseline has no run that breaks ",
-                  &new_rules, ".");
     if (has_ambiguous_end(findings)) {
         strvec_add(&notes,
                    "One hang or stop cannot be told from another, so only the "

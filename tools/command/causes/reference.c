@@ -28,27 +28,21 @@ const struct option_row reference_rows[] = {
     {0},
 };
 
-/* A rule that fails only with --against is new if the other build never breaks
- * it. A baseline has an entry only for the failure that stands for each run,
- * and the names of the other rules and misses. Of those rules, one that cannot
- * fail by itself still does in a run that a known cause ends. */
+/* A baseline has an entry only for the failure that stands for each run, and
+ * the names of the other rules and misses. */
 static bool is_by_name(const struct reference *reference,
                        const struct failed_run *run)
 {
-    bool is_harmless =
-        test_result_of(&run->id) == TEST_DEVIATES && !reference->rules_fail;
-    if (reference->examiner.against != NULL) {
-        return is_harmless;
-    }
-    return is_harmless ? run->is_behind_end : run->is_secondary;
+    const struct baseline *baseline = &reference->baseline;
+    bool has_no_entry = !baseline->updates &&
+                        strvec_has(&baseline->rules_by_name, run->id.rule);
+    return baseline->path != NULL && (run->is_secondary || has_no_entry);
 }
 
 static bool may_be_old(const struct reference *reference,
                        const struct failed_run *run)
 {
     return !failure_is_allowed(&run->id, reference->allow) &&
-           (reference->rules_fail ||
-            test_result_of(&run->id) != TEST_DEVIATES) &&
            !is_by_name(reference, run);
 }
 
@@ -251,7 +245,7 @@ void reference_describe(const struct reference *reference,
                         const struct findings *findings,
                         struct finding *finding, bool is_attack)
 {
-    struct failed_run *run = &finding->example.run;
+    const struct failed_run *run = &finding->example.run;
     if (!reference_is_given(reference) || finding->is_allowed) {
         return;
     }
@@ -261,10 +255,6 @@ void reference_describe(const struct reference *reference,
     if (finding->may_be_old) {
         finding->former_identity =
             baseline_former_identity(&reference->baseline, finding);
-    }
-    if (finding->is_by_name && reference->examiner.against != NULL) {
-        run->examined = (struct examined){.is_done = true,
-                                          .comparison = COMPARISON_DIFFERENT};
     }
     if (run->examined.comparison != COMPARISON_NONE) {
         finding->other.signature = identity_signature(run);

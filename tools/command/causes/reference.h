@@ -22,7 +22,6 @@ struct reference {
     struct examiner examiner; /* It has the value of --against. */
     struct baseline baseline;
     const struct strvec *allow; /* The values of --allow. */
-    bool rules_fail;            /* Whether a harmless breach fails. */
     bool is_shard;
     bool has_checked_files;     /* Which files the other build loads. */
     struct plan_item first_run; /* For that check; it owns its path. */
@@ -31,8 +30,8 @@ struct reference {
 /* The option --against. A command also has baseline_rows for `baseline`. */
 extern const struct option_row reference_rows[];
 
-/* Checks those options, and reads the baseline. Set `allow` and `rules_fail`
- * first. Returns false after printing what is wrong. */
+/* Checks those options, and reads the baseline. Set `allow` first.
+ * Returns false after printing what is wrong. */
 bool reference_open(struct reference *reference, const char *command,
                     uint32_t n_shards);
 

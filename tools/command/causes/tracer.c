@@ -346,8 +346,8 @@ bool tracer_save_failing(const struct tracer *tracer, struct findings *findings,
     size_t count = 0;
     for (size_t i = 0; i < findings->count; i++) {
         struct finding *finding = &findings->items[i];
-        if (!finding->is_allowed && !finding->is_old_deviation &&
-            !finding->is_skipped && finding->example.run.saved_path == NULL) {
+        if (!finding->is_allowed && !finding->is_skipped &&
+            finding->example.run.saved_path == NULL) {
             failing[count++] = finding;
         }
     }

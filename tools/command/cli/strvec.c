@@ -55,6 +55,18 @@ bool strvec_has(const struct strvec *list, const char *string)
     return i < list->count;
 }
 
+void strvec_remove(struct strvec *list, const char *string)
+{
+    struct strvec rest = {0};
+    for (size_t i = 0; i < list->count; i++) {
+        if (strcmp(list->items[i], string) != 0) {
+            strvec_add(&rest, "%s", list->items[i]);
+        }
+    }
+    strvec_free(list);
+    *list = rest;
+}
+
 bool strvec_equal(const struct strvec *a, const struct strvec *b)
 {
     bool is_equal = a->count == b->count;

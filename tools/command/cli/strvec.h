@@ -31,6 +31,9 @@ bool strvec_has(const struct strvec *list, const char *string);
 /* Returns whether two lists have the same strings in the same order. */
 bool strvec_equal(const struct strvec *a, const struct strvec *b);
 
+/* Removes the string, if the list has it, and keeps the order of the others. */
+void strvec_remove(struct strvec *list, const char *string);
+
 void strvec_sort(struct strvec *list); /* In the order of strcmp(). */
 
 void strvec_free(struct strvec *list); /* Leaves the list empty. */

@@ -12,7 +12,7 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/guard/leaks.h"
 
-/* So many callers get past a setter, and past the helper that calls it. */
+/* So many callers lead past a setter, and past the helper that calls it. */
 #define MAX_CALLERS 3u
 
 /* A crash also has its statement, and its name has the callers of a helper. */
@@ -52,6 +52,16 @@ void identity_set(struct identity *identity, enum identity_part part,
 bool identity_has(const struct identity *identity, enum identity_part part)
 {
     return identity->parts[part][0] != '\0';
+}
+
+/* Returns the part, or "" if it does not tell causes apart. */
+static const char *compared_part(const struct identity *identity,
+                                 enum identity_part part)
+{
+    bool is_of_one_run =
+        part == IDENTITY_INPUT ||
+        (part == IDENTITY_CALLERS && identity_has(identity, IDENTITY_RULE));
+    return is_of_one_run ? "" : identity->parts[part];
 }
 
 /* Turns each "log.c:31" into "log.c". */
@@ -312,8 +322,8 @@ uint64_t identity_signature(const struct failed_run *run)
     struct sim_hash hash = {0};
     sim_hash_word(&hash, sim_hash_of(check, strlen(check)));
     for (enum identity_part i = 0; i < IDENTITY_FUNCTION; i++) {
-        sim_hash_word(
-            &hash, sim_hash_of(identity.parts[i], strlen(identity.parts[i])));
+        const char *part = compared_part(&identity, i);
+        sim_hash_word(&hash, sim_hash_of(part, strlen(part)));
     }
     return sim_hash_value(&hash) | 1;
 }
@@ -350,8 +360,8 @@ bool identity_is_ambiguous(const struct identity *identity)
 int identity_compare(const struct identity *a, const struct identity *b)
 {
     int order = 0;
-    for (size_t i = 0; i < IDENTITY_PARTS && order == 0; i++) {
-        order = strcmp(a->parts[i], b->parts[i]);
+    for (enum identity_part i = 0; i < IDENTITY_PARTS && order == 0; i++) {
+        order = strcmp(compared_part(a, i), compared_part(b, i));
     }
     return order;
 }
@@ -360,7 +370,7 @@ bool identity_is_alike(const struct identity *a, const struct identity *b)
 {
     for (enum identity_part i = 0; i < IDENTITY_PARTS; i++) {
         if (i != IDENTITY_FUNCTION && i != IDENTITY_CALLERS &&
-            strcmp(a->parts[i], b->parts[i]) != 0) {
+            strcmp(compared_part(a, i), compared_part(b, i)) != 0) {
             return false;
         }
     }

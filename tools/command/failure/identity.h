@@ -3,13 +3,16 @@
  * of these forms that the run and its own diagnosis support:
  *
  *   crash, statement   The node died there, or hung anywhere.
- *   rule, way, input   That breach led to the failure.
+ *   rule, way          That breach led to the failure.
  *   stall, exchange    The cluster was stuck in this way.
  *   check, exchange    Only the symptom is known.
  *
  * Each form may also have a *place*, which is a function and its callers. In
  * the last two forms, it is that of a stuck thread. Finding it takes several
  * more runs, except after a crash.
+ *
+ * One statement that breaks one rule is one cause. So the input and the callers
+ * of a breach only describe its run, and are not compared.
  *
  * A part that is not known is "". Users commit identities in their baselines,
  * so a change to what a part holds needs a new version of that format. */

@@ -118,11 +118,12 @@ static const struct option_row run_request_rows[] = {
      OPTION_FIELD(struct run_request, rules),
      .forwarding = FORWARD_TO_REPRO,
      .commands = "run test sweep shrink explain view measure compare hunt",
-     .help = "Expect each scenario to keep the rules of the paper too, as "
-             "\"keeps_rules\": true in its \"expect\" does: a run fails at the "
-             "first step that breaks one. Defects are found in far fewer "
-             "seeds, but an implementation that follows other rules fails "
-             "although it does no harm."},
+     .help =
+         "Expect each scenario to keep the rules of the paper too, as "
+         "\"keeps_rules\": true in its \"expect\" does: a run fails at the "
+         "first step that breaks one. Defects are found in far fewer "
+         "seeds, but an implementation that follows other rules fails "
+         "although it does no harm. 'raftsim test' always checks the rules."},
     {.name = "allow",
      .abbreviations = {"a"},
      .value = "CHECK",

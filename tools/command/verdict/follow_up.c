@@ -72,8 +72,7 @@ static void add_origin(struct attack_origin *origins, uint32_t *count,
     }
 }
 
-/* Returns the finding of the runs that broke this rule, or NULL. */
-static struct finding *finding_of(const struct test *test, const char *rule)
+struct finding *test_finding_of_rule(const struct test *test, const char *rule)
 {
     for (size_t i = 0; i < test->verdict.findings.count; i++) {
         struct finding *finding = &test->verdict.findings.items[i];
@@ -114,7 +113,7 @@ static void mark_findings(struct test *test)
 {
     for (size_t i = 0; i < test->n_broken_rules; i++) {
         const struct test_broken_rule *broken = &test->broken_rules[i];
-        finding_of(test, broken->name)->follow_up.is_over =
+        test_finding_of_rule(test, broken->name)->follow_up.is_over =
             !awaits_attacks(broken);
     }
 }
@@ -129,21 +128,27 @@ bool test_has_attacks(const struct test *test)
     return false;
 }
 
-bool test_has_first_attacks(const struct test *test)
-{
-    for (size_t i = 0; i < test->n_broken_rules; i++) {
-        const struct test_broken_rule *broken = &test->broken_rules[i];
-        if (awaits_attacks(broken) && broken->n_attacked == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static bool has_origin(const struct test *test, const char *rule)
+static const struct test_broken_rule *find_broken_rule(const struct test *test,
+                                                       const char *rule)
 {
     for (size_t i = 0; i < test->n_broken_rules; i++) {
         if (strcmp(test->broken_rules[i].name, rule) == 0) {
+            return &test->broken_rules[i];
+        }
+    }
+    return NULL;
+}
+
+bool test_awaits_first_attacks(const struct test *test, const char *rule)
+{
+    const struct test_broken_rule *broken = find_broken_rule(test, rule);
+    return broken != NULL && awaits_attacks(broken) && broken->n_attacked == 0;
+}
+
+bool test_has_first_attacks(const struct test *test)
+{
+    for (size_t i = 0; i < test->n_broken_rules; i++) {
+        if (test_awaits_first_attacks(test, test->broken_rules[i].name)) {
             return true;
         }
     }
@@ -156,7 +161,7 @@ static bool needs_attacks(const struct test *test, const char *rule)
 {
     bool is_old = test->is_past_floor && !test->reference.baseline.updates &&
                   strvec_has(&test->reference.baseline.broken_rules, rule);
-    return !(is_old && has_origin(test, rule));
+    return !is_old || find_broken_rule(test, rule) == NULL;
 }
 
 void test_note_broken_rule(struct test *test, const struct test_source *source,
@@ -394,7 +399,7 @@ static void attack_rule(struct test *test, struct test_broken_rule *broken)
     }
     broken->has_harmed = series.has_harmed;
     struct test_follow_up *follow_up =
-        &finding_of(test, broken->name)->follow_up;
+        &test_finding_of_rule(test, broken->name)->follow_up;
     follow_up->runs += series.n_runs;
     if (series.has_harmed && follow_up->harm == NULL) {
         follow_up->harm = sim_strdup(failure_check_name(&series.harm));
@@ -410,5 +415,9 @@ void test_follow_up(struct test *test)
         }
     }
     mark_findings(test);
+    test_decide_so_far(test);
+    if (test->end == DRIVER_DONE && test_has_enough(test)) {
+        test->end = DRIVER_STOPPED;
+    }
     test_try_posix(test);
 }

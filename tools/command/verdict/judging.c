@@ -101,7 +101,6 @@ static bool compares_early(const struct test *test)
 static struct criteria criteria_so_far(const struct test *test)
 {
     return (struct criteria){.baseline = &test->reference.baseline,
-                             .rules_fail = test->verdict.rules,
                              .skips_rates = !compares_early(test),
                              .accepts_all = test->reference.baseline.updates};
 }
@@ -115,21 +114,36 @@ void test_judge(const struct test *test, struct finding *finding)
     decision_judge(&test->verdict.findings, finding, &criteria);
 }
 
+/* Harm tells more than a broken rule. So a rule's runs neither end the search
+ * nor are shown early until its first attacks have been made. */
+static uint64_t count_runs_before_attacks(const struct test *test)
+{
+    uint64_t runs = 0;
+    for (size_t i = 0; i < test->verdict.findings.count; i++) {
+        const struct finding *finding = &test->verdict.findings.items[i];
+        if (finding->fails &&
+            test_awaits_first_attacks(test, finding->id.rule)) {
+            runs += finding_runs(finding);
+        }
+    }
+    return runs;
+}
+
 void test_decide_so_far(struct test *test)
 {
     const struct criteria criteria = criteria_so_far(test);
     struct topic_list topics = test_topic_list(&test->verdict);
     test->verdict.decision =
         decision_make(&test->verdict.findings, &topics, &criteria);
-    test->progress.n_failed = test->verdict.decision.failed_runs;
+    test->progress.n_failed =
+        test->verdict.decision.failed_runs - count_runs_before_attacks(test);
     test->progress.n_open = test->verdict.decision.open_runs;
     free(topics.items);
 }
 
 bool test_has_enough(const struct test *test)
 {
-    return test->stop_after > 0 &&
-           test->verdict.decision.failed_runs >= test->stop_after;
+    return test->stop_after > 0 && test->progress.n_failed >= test->stop_after;
 }
 
 bool test_awaits_comparison(const struct test *test)

@@ -34,9 +34,10 @@ struct test_entry {
     bool has_run;           /* Whether this shard has made a required run. */
     bool has_reached_point; /* Whether a run did what the scenario is for. */
     bool has_failed;        /* Whether its latest run has ended at a failure. */
-    /* For quiet runs, the bit 1 << seed of each required seed that has passed
-     * without reaching its situation. */
-    uint64_t missed_seeds;
+    /* For quiet runs, the bit 1 << seed of each required seed that has not
+     * reached its situation, and of those among them that a failure has ended.
+     */
+    uint64_t missed_seeds, ended_seeds;
 };
 
 struct test_plan {

@@ -58,8 +58,7 @@ static bool has_followed_script(const struct test *test,
     return is_whole;
 }
 
-/* Each seed of a quiet run has a situation of its own. One that has failed is
- * not retried. */
+/* Each seed of a quiet run has a situation of its own. */
 static void note_quiet_run(const struct test_plan *plan,
                            struct test_entry *entry, uint64_t seed,
                            const struct outcome *outcome)
@@ -72,8 +71,9 @@ static void note_quiet_run(const struct test_plan *plan,
     uint64_t needed = POINT_BIT(POINT_END_OF_SCRIPT) | POINT_BIT(point);
     uint64_t bit = seed <= MAX_QUIET_SEED ? UINT64_C(1) << seed : 0;
     entry->missed_seeds &= ~bit;
-    if (outcome->failure == NULL && (needed & ~outcome->points) != 0) {
+    if ((needed & ~outcome->points) != 0) {
         entry->missed_seeds |= bit;
+        entry->ended_seeds |= outcome_ends_early(outcome) ? bit : 0;
     }
 }
 
@@ -93,7 +93,7 @@ static void note_run(struct test *test, struct retry run,
     bool counts =
         !outcome->was_idle && outcome->counts[RUN_COUNT_NO_LASTING_FAULT] == 0;
     entry->has_run = true;
-    entry->has_failed = outcome->failure != NULL;
+    entry->has_failed = outcome_ends_early(outcome);
     entry->has_reached_point =
         entry->has_reached_point || point == POINT_NONE ||
         (counts && (outcome->points & POINT_BIT(point)) != 0 &&
@@ -180,7 +180,8 @@ static bool retry_all(struct test *test, size_t attempt)
                       percents[attempt]);
         }
         for (uint64_t seed = 1; seed <= MAX_QUIET_SEED; seed++) {
-            if ((entry->missed_seeds >> seed & 1) != 0) {
+            if (((entry->missed_seeds & ~entry->ended_seeds) >> seed & 1) !=
+                0) {
                 add_retry(&retries, (struct retry){i, seed},
                           seed + (attempt + 1) * QUIET_SEED_STEP,
                           percents[attempt]);

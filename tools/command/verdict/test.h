@@ -87,11 +87,17 @@ bool test_find_single_faults(struct test *test, size_t entry);
  * those that still do (retries.c). */
 void test_retry_points(struct test *test);
 
+/* Returns the first finding of runs that broke this rule, or NULL. */
+struct finding *test_finding_of_rule(const struct test *test, const char *rule);
+
 /* Returns whether a run that broke a rule is still to be attacked. */
 bool test_has_attacks(const struct test *test);
 
 /* Returns whether a broken rule awaits attacks, and has had none yet. */
 bool test_has_first_attacks(const struct test *test);
+
+/* Returns whether that is so for the rule of this name. */
+bool test_awaits_first_attacks(const struct test *test, const char *rule);
 
 /* Runs the pending attacks (follow_up.c). */
 void test_follow_up(struct test *test);

@@ -250,7 +250,6 @@ void test_decide(struct test_verdict *verdict, const struct baseline *baseline)
         .baseline = baseline,
         .runs = {.asked = verdict->runs_asked,
                  .not_made = verdict->runs_not_made},
-        .rules_fail = verdict->rules,
         .error_code = verdict->error_code,
         .is_shard = verdict->shards.count > 1,
         .is_incomplete = why_incomplete(verdict) != TEST_DECIDED};

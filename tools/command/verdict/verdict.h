@@ -6,10 +6,11 @@
  * give the same verdict, in one test or in shards that were merged. Only the
  * attacks differ, because each shard makes its own.
  *
- * A pass needs the required runs (a set number of seeds of each scenario), and
- * attacks on each deviation. A deviation is a broken rule of Raft, such as
- * "sync before replying", that did no harm in its run; an attack adds faults to
- * provoke harm. A composed run has a scenario generated from its seed. */
+ * A deviation is a broken rule of Raft, such as "sync before replying", that
+ * did no harm in its run. It fails the test unless it is excused. An attack
+ * adds faults to provoke its harm. A pass needs the required runs (a set number
+ * of seeds of each scenario), and attacks on each excused deviation. A composed
+ * run has a scenario generated from its seed. */
 #ifndef TOOLS_TEST_VERDICT_H
 #define TOOLS_TEST_VERDICT_H
 
@@ -84,7 +85,7 @@ struct test_verdict {
     uint64_t log_relations; /* Those reached: see sim/coverage/relations.h. */
     bool cuts_commands;     /* Whether its adapter truncates large values. */
     bool limits_values;     /* Whether it declares a size limit under 40 KiB. */
-    bool rules;             /* Whether a deviation fails the test (--rules). */
+    bool rules;             /* Only for reports: a broken rule fails. */
     uint64_t settings;      /* Hash of the options that shards must share. */
     struct shards shards;   /* The shards that it covers. */
     bool is_missing_shards; /* Whether `merge` lacks some. Not in reports. */

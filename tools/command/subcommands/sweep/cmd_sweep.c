@@ -177,7 +177,6 @@ static bool prepare_options(struct option_values *command,
                      "cannot be compared; leave it out");
     }
     command->reference.allow = &request->allow;
-    command->reference.rules_fail = true;
     command->sweep.reference = &command->reference;
     command->sweep.corpus = command->corpus != NULL;
     if (request->failures == NULL) {

@@ -185,7 +185,6 @@ static uint64_t hash_settings(const struct test *test)
     struct sim_hash hash = {0};
     sim_hash_word(&hash, test->budget.runs);
     sim_hash_word(&hash, test->budget.first_seed);
-    sim_hash_word(&hash, test->request.rules);
     for (size_t i = 0; i < test->request.set.count; i++) {
         const char *word = test->request.set.items[i];
         sim_hash_bytes(&hash, (const uint8_t *)word, strlen(word) + 1);
@@ -235,7 +234,7 @@ static void init_test(struct test *test)
     verdict->scope = scope_of_test(test->type);
     verdict->unchecked = hidden_properties(test->type);
     verdict->has_baseline = test->reference.baseline.path != NULL;
-    verdict->rules = test->request.rules;
+    verdict->rules = true;
     verdict->shards = shards_one(test->workers.shard, test->workers.shards);
     test->budget.first_seed = test->start.given ? test->start.value : 1;
     test->budget.shard = test->workers.shard;
@@ -342,7 +341,6 @@ static enum exit_code cmd_test(const struct command_line *line)
     test->program = line->program;
     test->preview = test_preview;
     test->reference.allow = &test->request.allow;
-    test->reference.rules_fail = test->request.rules;
     test->index_page =
         test->pages != NULL ? sim_format("%s/index.html", test->pages) : NULL;
     test->workers.executable = path;

@@ -32,9 +32,9 @@ static const struct help_line description[] = {
            "and --runs, the test takes as long as they need, unless it has "
            "failed already. If a budget ends first, the verdict is UNDECIDED. "
            "--runs required makes these runs and no more."},
-    {NULL, "If a step breaks a rule about safety and nothing comes of it, the "
-           "test follows it up: it attacks the cluster from that step on, to "
-           "turn the broken rule into a violation."},
+    {NULL, "A step that breaks a rule about safety fails the test, even if no "
+           "harm follows. The test then attacks the cluster from that step on, "
+           "to turn the broken rule into a violation."},
     {NULL, "Only properties, promises and rules are checked. Being slow or "
            "lacking a feature is not a failure."},
     {NULL,
@@ -89,9 +89,9 @@ static const struct help_line results[] = {
      "The node did not obey a setting of a feature that it declares."},
     {"BROKEN", "The node died, hung or broke the contract with the simulator, "
                "or a run was not reproducible."},
-    {"deviates",
-     "A step broke a rule of the paper, and no property was violated in that "
-     "run. This fails with --rules, or if the follow-up does harm."},
+    {"DEVIATES",
+     "A step broke a safety rule of the paper, and no property was violated in "
+     "that run. --allow RULE accepts a departure that is deliberate and safe."},
     {"undecided", "A flood of messages stopped a run, but does not prove a "
                   "stall. The verdict is then not a pass."},
     {"allowed", "Only checks failed that --allow waives."},
@@ -104,11 +104,10 @@ static const struct help_line results[] = {
 };
 
 static const struct help_line exit_status[] = {
-    {"0", "Passed, possibly with deviations, known causes and allowed checks. "
-          "A shard has "
+    {"0", "Passed, possibly with known causes and allowed checks. A shard has "
           "passed its part only."},
     {"1",
-     "Unsafe, stalls or disobeys; with --rules, also deviates. Or "
+     "Unsafe, stalls, disobeys or deviates. Or "
      "undecided: the budget ended before the required runs or a follow-up."},
     {"2", "Wrong usage, a file that cannot be read or written, or workers that "
           "refused their work."},

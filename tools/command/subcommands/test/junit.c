@@ -54,20 +54,6 @@ static struct junit_case case_of_topic(const struct test_verdict *verdict,
     return one;
 }
 
-/* Adds a case for a broken rule that does not fail the test. It is marked as
- * skipped, because CI services show nothing of a case that passes. */
-static void add_warning(struct junit_suite *suite,
-                        const struct finding *finding)
-{
-    struct sim_phrase name = sim_phrase("safety rule %s", finding->id.rule);
-    struct junit_case one = {.name = name.text};
-    char *warning = test_warning(finding);
-    known_set_location(&one, finding);
-    sim_text_put(&one.message, warning);
-    junit_add(suite, one);
-    free(warning);
-}
-
 static void add_property_results(struct junit_suite *suite,
                                  const struct test_verdict *verdict)
 {
@@ -96,10 +82,7 @@ char *test_verdict_junit(const struct test_verdict *verdict,
     }
     for (size_t i = 0; i < verdict->findings.count; i++) {
         const struct finding *finding = &verdict->findings.items[i];
-        if (test_is_warning(verdict, finding)) {
-            add_warning(&suite, finding);
-        } else if (finding_is_known(finding) &&
-                   test_is_cause(verdict, finding)) {
+        if (finding_is_known(finding) && test_is_cause(verdict, finding)) {
             known_add_case(&suite, finding);
         }
     }

@@ -15,8 +15,8 @@ static void annotate_causes_for_github(const struct test_verdict *verdict,
 {
     for (size_t i = 0; i < verdict->findings.count; i++) {
         const struct finding *finding = &verdict->findings.items[i];
-        if (finding->is_allowed || finding->is_old_deviation ||
-            finding->is_skipped || !test_is_cause(verdict, finding)) {
+        if (finding->is_allowed || finding->is_skipped ||
+            !test_is_cause(verdict, finding)) {
             continue;
         }
         char *command = test_next_command(verdict, finding, program);
@@ -25,15 +25,8 @@ static void annotate_causes_for_github(const struct test_verdict *verdict,
             diagnosis_guilty_location(&finding->example.diagnosis);
         uint64_t line = location != NULL ? location->frames->line : 0;
         const char *file = line > 0 ? location->frames->file : NULL;
-        if (test_is_warning(verdict, finding)) {
-            char *warning = test_warning(finding);
-            github_annotate("warning", file, line, title, warning, command,
-                            out);
-            free(warning);
-        } else {
-            github_annotate("error", file, line, title, finding->example.text,
-                            command, out);
-        }
+        github_annotate("error", file, line, title, finding->example.text,
+                        command, out);
         free(command);
     }
 }

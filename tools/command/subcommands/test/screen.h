@@ -38,9 +38,7 @@ void test_print_short_causes(const struct test_verdict *verdict,
 void test_print_short_rest(const struct test_verdict *verdict,
                            const char *program, bool is_quiet, FILE *out);
 
-/* These return whether a baseline or another build has shown the cause to be
- * old, or to be new. Without those, it is neither. */
-bool test_is_old(const struct finding *cause);
+/* Returns whether a baseline or another build has shown the cause to be new. */
 bool test_is_new(const struct finding *cause);
 
 /* Prints a row for each cause, the failing ones first: whether it is new, its
@@ -102,13 +100,8 @@ void test_print_cause(const struct test_verdict *verdict,
                       const struct finding *cause, const char *program,
                       FILE *out);
 
-/* Returns whether the finding is a cause that broke a safety rule without harm,
- * and does not fail the test because --rules is off. */
-bool test_is_warning(const struct test_verdict *verdict,
-                     const struct finding *finding);
-
-/* Returns what CI shows for a finding of test_is_warning(), to be freed. */
-char *test_warning(const struct finding *finding);
+/* Prints how to accept the cause, if it is a broken rule that fails. */
+void test_print_waiver(const struct finding *cause, FILE *out);
 
 /* Returns the number that the cause is printed with, counted from 1. */
 size_t test_cause_number(const struct test_verdict *verdict,

@@ -177,8 +177,8 @@ static void add_attack_outcome(struct sim_text *text,
         sim_text_add(
             text, "An attack on the runs that broke %s did harm: it led to %s.",
             finding->id.rule, follow_up->harm);
-    } else if (strcmp(finding->id.rule, RULE_FOLDER_SYNCED) == 0) {
-        return; /* Its own text says what harm it does. */
+    } else if (follow_up->is_over && follow_up->runs == 0) {
+        return; /* No attack could begin from its runs. */
     } else if (follow_up->is_over) {
         sim_text_put(text, "This was followed up with ");
         test_add_count(text, follow_up->runs, "attack");
@@ -189,19 +189,16 @@ static void add_attack_outcome(struct sim_text *text,
     }
 }
 
-bool test_is_warning(const struct test_verdict *verdict,
-                     const struct finding *finding)
+void test_print_waiver(const struct finding *cause, FILE *out)
 {
-    return finding->result == TEST_DEVIATES && !finding->is_allowed &&
-           !finding->is_old_deviation && !finding->fails &&
-           test_is_cause(verdict, finding);
-}
-
-char *test_warning(const struct finding *finding)
-{
-    return sim_format(
-        "The safety rule %s was broken, which fails with --rules. %s",
-        finding->id.rule, finding->example.text);
+    struct sim_text text = {0};
+    if (cause->result == TEST_DEVIATES && cause->fails) {
+        sim_text_add(&text,
+                     "A safety rule was broken. If that is deliberate and "
+                     "safe, give --allow %s.",
+                     cause->id.rule);
+    }
+    test_print_paragraph(&text, INDENT, out);
 }
 
 void test_print_description(const struct finding *cause, FILE *out)
@@ -295,5 +292,6 @@ void test_print_cause(const struct test_verdict *verdict,
             test_print_paragraph(&text, INDENT, out);
         }
     }
+    test_print_waiver(cause, out);
     print_files(verdict, cause, program, out);
 }

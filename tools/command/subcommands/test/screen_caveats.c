@@ -98,14 +98,21 @@ static void add_lagging_majorities(struct sim_text *text,
     }
 }
 
-/* Names what no follower was sent, if raftsim can read the messages. */
-static void add_log_relations(struct sim_text *text,
-                              const struct test_verdict *verdict)
+/* Returns a bit for each relation of logs that no run has reached, if raftsim
+ * can read the messages. */
+static uint64_t missed_relations(const struct test_verdict *verdict)
 {
     bool has_snapshots = (verdict->lacks & SIM_FEATURE_SNAPSHOTS) == 0;
     uint32_t count = SIM_RELATION_COUNT / (has_snapshots ? 1 : 2);
-    for (uint32_t i = 0; verdict->log_relations != 0 && i < count; i++) {
-        if ((verdict->log_relations >> i & 1) == 0) {
+    uint64_t all = (UINT64_C(1) << count) - 1;
+    return verdict->log_relations != 0 ? all & ~verdict->log_relations : 0;
+}
+
+static void add_log_relations(struct sim_text *text,
+                              const struct test_verdict *verdict)
+{
+    for (uint32_t i = 0; i < SIM_RELATION_COUNT; i++) {
+        if ((missed_relations(verdict) >> i & 1) != 0) {
             sim_text_add(text, "%s%s",
                          text->size == 0 ? "No leader sent " : ", or ",
                          sim_relation_text(i).text);
@@ -413,6 +420,9 @@ static void print_run_gaps(const char **label,
         strvec_add(&gaps, "%s in test/%s",
                    point_text(test_point_of(names->items[i])), names->items[i]);
     }
+    add_gap(&gaps, __builtin_popcountll(missed_relations(verdict)),
+            "way in which two logs can differ",
+            "ways in which two logs can differ");
     print_gaps(label, &gaps, " (no run got there)", out);
 }
 

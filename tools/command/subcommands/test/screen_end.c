@@ -41,27 +41,6 @@ static void note_count(struct test_last_line *end, size_t count,
     }
 }
 
-/* Notes the safety rules broken without harm; a pass does so on the line. */
-static void add_deviations(struct test_last_line *end,
-                           const struct test_verdict *verdict)
-{
-    size_t count = 0;
-    const char *rule = NULL;
-    for (size_t i = 0; i < verdict->findings.count; i++) {
-        if (test_is_warning(verdict, &verdict->findings.items[i])) {
-            count++;
-            rule = verdict->findings.items[i].id.rule;
-        }
-    }
-    if (test_n_failing_causes(verdict) > 0) {
-        note_count(end, count, "deviation", "from the paper");
-    } else if (count > 0 && !verdict->rules) {
-        sim_text_add(&end->line, "; %s %s broken, which fails with --rules",
-                     count == 1 ? rule : sim_count(count, "safety rule").text,
-                     count == 1 ? "was" : "were");
-    }
-}
-
 static void add_waived_checks(struct test_last_line *end,
                               const struct test_verdict *verdict)
 {
@@ -161,7 +140,6 @@ struct test_last_line test_last_line_of(const struct test_verdict *verdict,
         (verdict->scope.untested & SCOPE_SUCCESS) != 0) {
         sim_text_put(&end.line, "; " SCOPE_NO_SUCCESS ", so add \"success\"");
     }
-    add_deviations(&end, verdict);
     add_known_causes(&end, verdict);
     add_waived_checks(&end, verdict);
     add_untested_notes(&end, verdict);

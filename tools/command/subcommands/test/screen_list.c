@@ -22,12 +22,6 @@ static const struct sim_grid_column columns[] = {{"", SIM_LEFT},
                                                  {"", SIM_LEFT},
                                                  {NULL, SIM_LEFT}};
 
-bool test_is_old(const struct finding *cause)
-{
-    return finding_is_known(cause) ||
-           (cause->is_old_deviation && !cause->is_allowed);
-}
-
 bool test_is_new(const struct finding *cause)
 {
     return cause->fails && cause->standing != STANDING_NONE &&
@@ -38,7 +32,7 @@ bool test_is_new(const struct finding *cause)
 static const char *standing_of(const struct test_verdict *verdict,
                                const struct finding *cause)
 {
-    if (test_is_old(cause)) {
+    if (finding_is_known(cause)) {
         return test_labels[verdict->has_baseline ? TEST_KNOWN : TEST_OLD].word;
     }
     if (cause->is_allowed) {
@@ -80,14 +74,7 @@ static void put_cause(struct sim_grid *grid, const struct test_verdict *verdict,
     sim_grid_put(grid, standing_of(verdict, cause));
     sim_grid_put(grid, test_labels[cause->result].word);
     sim_grid_put(grid, place_of(cause).text);
-    if (cause->is_old_deviation && !cause->is_allowed) {
-        sim_grid_put(grid,
-                     sim_phrase("Some runs break the rule %s without harm",
-                                cause->id.rule)
-                         .text);
-    } else {
-        sim_grid_put(grid, finding_title(cause));
-    }
+    sim_grid_put(grid, finding_title(cause));
 }
 
 static void put_causes(struct sim_grid *grid,

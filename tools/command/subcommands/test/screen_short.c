@@ -103,6 +103,7 @@ static void print_briefly(const struct screen *screen,
     if (shows_text) {
         test_print_description(cause, out);
         known_print_standing(cause, INDENT, out);
+        test_print_waiver(cause, out);
     }
     if (example->diagnosis.doubt != NULL) {
         terminal_wrap(out, example->diagnosis.doubt, INDENT,
@@ -115,11 +116,9 @@ static void print_briefly(const struct screen *screen,
                 frame->line > 0 ? diagnosis_line_suffix(frame).text
                                 : frame->function);
     }
-    if (!test_is_warning(screen->verdict, cause)) {
-        print_runs(screen, cause, INDENT, out);
-        print_faults(cause, INDENT, out);
-        print_repeat(screen, cause, INDENT, out);
-    }
+    print_runs(screen, cause, INDENT, out);
+    print_faults(cause, INDENT, out);
+    print_repeat(screen, cause, INDENT, out);
     if (example->run.saved_path != NULL) {
         /* A test that fails prints its causes before it shrinks them. */
         fprintf(out, "%*sSaved in %s\n", INDENT, "",
@@ -232,6 +231,7 @@ static void print_fully(const struct screen *screen,
     print_title(cause, out);
     test_print_description(cause, out);
     known_print_standing(cause, INDENT, out);
+    test_print_waiver(cause, out);
     if (source_rows > 0) {
         test_print_source(&cause->example.diagnosis, source_rows, out);
         test_print_tables(cause, out);
@@ -293,7 +293,7 @@ void test_print_preview(const struct test_verdict *verdict,
 /* Returns whether the list of causes says all that there is to say of it. */
 static bool is_only_listed(const struct finding *cause)
 {
-    return test_is_old(cause) || cause->is_allowed || cause->is_skipped;
+    return cause->is_allowed || cause->is_skipped;
 }
 
 static void print_failed_test(const struct screen *screen, FILE *out)
@@ -334,8 +334,7 @@ static size_t count_listed(const struct screen *screen)
 static bool topic_held(const struct test_verdict *verdict, uint32_t topic)
 {
     enum test_result result = test_topic_result(verdict, topic);
-    return test_topics[topic].kind != TOPIC_FOLLOW_UP &&
-           (result == TEST_PASSED || result == TEST_DEVIATES);
+    return test_topics[topic].kind != TOPIC_FOLLOW_UP && result == TEST_PASSED;
 }
 
 /* The row of topics names only those that any reader knows. */
