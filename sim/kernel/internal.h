@@ -87,6 +87,7 @@ enum linux_option {
     LINUX_TCP_KEEPIDLE = 6004,
     LINUX_TCP_KEEPINTVL = 6005,
     LINUX_TCP_KEEPCNT = 6006,
+    LINUX_TCP_USER_TIMEOUT = 6018,
 };
 
 /* --- streams -------------------------------------------------------------- */

@@ -163,18 +163,31 @@ static void give_up(struct sim_kernels *all, struct stream_end *end)
     }
 }
 
+/* Returns the end's TCP_USER_TIMEOUT, or 0 if it has none. */
+static uint64_t user_timeout_us(const struct sim_kernels *all,
+                                const struct stream_end *end)
+{
+    int64_t ms = sockets__option(end->file, LINUX_TCP_USER_TIMEOUT);
+    return ms > 0 && ms <= INT32_MAX
+               ? (uint64_t)ms * all->world.second_us / 1000
+               : 0;
+}
+
 static void retransmit(struct sim_kernel *kernel, struct stream_end *end)
 {
-    uint64_t timeout_s =
-        end->state == END_OPEN ? SILENCE_TIMEOUT_S : CONNECT_TIMEOUT_S;
+    uint64_t timeout_us = user_timeout_us(kernel->all, end);
+    if (timeout_us == 0) {
+        timeout_us =
+            (end->state == END_OPEN ? SILENCE_TIMEOUT_S : CONNECT_TIMEOUT_S) *
+            kernel->all->world.second_us;
+    }
     if (!end->awaits_retry) {
         return;
     }
     end->awaits_retry = false;
     if (!has_update_for_peer(end)) {
         end->n_retries = 0;
-    } else if (kernel__now_us(kernel->all) - end->lost_since_us <=
-               timeout_s * kernel->all->world.second_us) {
+    } else if (kernel__now_us(kernel->all) - end->lost_since_us <= timeout_us) {
         end->sent = end->arrived;
         packets__schedule(kernel, end);
     } else {
@@ -217,6 +230,17 @@ void packets__keep_alive(struct sim_kernel *kernel, struct stream_end *end)
     }
 }
 
+/* Returns whether the keep-alives so far have gone unanswered for too long. */
+static bool has_probed_enough(const struct sim_kernels *all,
+                              const struct stream_end *end)
+{
+    uint64_t timeout_us = user_timeout_us(all, end);
+    return timeout_us > 0
+               ? end->n_probes > 1 &&
+                     kernel__now_us(all) - end->heard_us >= timeout_us
+               : end->n_probes > sockets__option(end->file, LINUX_TCP_KEEPCNT);
+}
+
 /* Sends a due keep-alive. It takes no time, and no random loss affects it. */
 static void send_keepalive(struct sim_kernel *kernel, struct stream_end *end)
 {
@@ -233,9 +257,11 @@ static void send_keepalive(struct sim_kernel *kernel, struct stream_end *end)
         } else if (gets_reply) {
             end->heard_us = now_us;
             end->n_probes = 0;
-        } else if (++end->n_probes >
-                   sockets__option(end->file, LINUX_TCP_KEEPCNT)) {
-            give_up(all, end);
+        } else {
+            end->n_probes++;
+            if (has_probed_enough(all, end)) {
+                give_up(all, end);
+            }
         }
     }
     packets__keep_alive(kernel, end);

@@ -90,8 +90,6 @@ DIFFERENCES = [
     # Sockets.
     Difference(ALL, MISS, "Any number is accepted as a socket option.",
                {"unknown_option": "ok"}),
-    Difference(ALL, ACCUSATION, "`TCP_USER_TIMEOUT` has no effect, so a write to a "
-               "silent peer fails only after 15 minutes."),
     Difference(ALL, MISS, "TCP has no congestion control, Nagle's algorithm or delayed "
                "acknowledgements, and the wait for a retransmission doubles only twice."),
     Difference(ALL, MISS, "Only a cut or a power failure loses a keep-alive."),

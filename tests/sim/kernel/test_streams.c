@@ -202,13 +202,15 @@ Test(kernel_streams, silence_ends_in_the_timeouts_of_linux)
     static const struct {
         bool keeps_alive, dials;
         uint64_t before_s, after_s;
-    } rows[] = {{true, false, 130, 160},
-                {false, true, 126, 128},
-                {false, false, 924, 926}};
+        int user_timeout_ms;
+    } rows[] = {{true, false, 130, 160, 0},  {false, true, 126, 128, 0},
+                {false, false, 924, 926, 0}, {true, false, 30, 40, 40000},
+                {false, true, 4, 7, 5000},   {false, false, 4, 7, 5000}};
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct pair *pair = connected(1, 0);
         pair->is_cut = true;
         int fd = rows[i].dials ? dial(pair) : CLIENT;
+        call(pair, 1, "setsockopt", fd, 6, 18, rows[i].user_timeout_ms);
         if (rows[i].keeps_alive) {
             keep_alive(pair);
         } else {
