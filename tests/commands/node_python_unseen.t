@@ -59,3 +59,24 @@ Exceptions that end a task, a future or a callback of a Raft in Python, and that
   > END
   AS EXPECTED
   Remark: KeyError in work.py:3 in lose was taken to be harmless, because the server only closes that connection
+
+## So does one in a servicer of gRPC (all)
+
+  $ serves() {
+  >   beside <<END
+  > import grpc
+  > server = grpc.server(concurrent.futures.ThreadPoolExecutor())
+  > methods = {"M": grpc.unary_unary_rpc_method_handler(lambda _, context: $1)}
+  > server.add_generic_rpc_handlers([grpc.method_handlers_generic_handler("S", methods)])
+  > server.add_insecure_port("127.0.0.1:7001"); server.start(); await asyncio.sleep(5)
+  > kept.append(grpc.insecure_channel("127.0.0.1:7001").unary_unary("/S/M").future(b""))
+  > END
+  > }
+  $ serves 'lose()'
+  AS EXPECTED
+  Remark: KeyError in work.py:3 in lose was taken to be harmless, because gRPC only gives its caller an error
+  $ serves 'check()'
+  the program crashed: AssertionError in work.py:4
+  [3]
+  $ serves 'context.abort(grpc.StatusCode.UNAVAILABLE, "no")'
+  AS EXPECTED

@@ -18,7 +18,7 @@ from .randomness import entropy, serial_hash, serial_id
 from .scheduler import scheduler
 from .semaphores import SemLock
 from .threads import quiet_rlock, threads
-from .unseen import LoopWatch, PoolWatch, survived, watcher
+from .unseen import LoopWatch, PoolWatch, note_handled, survived, watcher
 
 event_loops: list[Any] = []  # the event loops of asyncio that run, or have run
 
@@ -131,13 +131,6 @@ def adjust_futures(base: Any) -> None:
     base.Future.result = noting_read(base.Future.result)
     base.Future.exception = noting_read(base.Future.exception)
     base.LOGGER.exception = lambda *_: note_handled("concurrent.futures only logs it")
-
-
-def note_handled(reason: str) -> None:
-    """Reports the exception that a library has just caught from the Raft's code."""
-    error = sys.exception()
-    if error is not None and not threads.tolerates(error):
-        survived(error, reason)
 
 
 def adjust_socketserver(socketserver: Any) -> None:

@@ -34,6 +34,13 @@ def survived(error: BaseException, reason: str, location: str = "") -> None:
             f"{reason}: {str(error)[:200]}".removesuffix(": "))
 
 
+def note_handled(reason: str) -> None:
+    """Reports the exception that a library has just caught from the Raft's code."""
+    error = sys.exception()
+    if error is not None and not threads.tolerates(error):
+        survived(error, reason)
+
+
 def is_held_up(loop: Any) -> bool:
     """Returns whether a blocking call holds up an event loop: it is inside a task, or
     has work that is due."""

@@ -12,6 +12,7 @@ from .. import problems
 from ..patching import is_library
 from ..refusals import refuse_tls
 from ..scheduler import Signal, scheduler
+from ..unseen import note_handled
 from . import wire
 from .wire import Link, StatusCode
 
@@ -167,9 +168,10 @@ class ServicerContext:
             self._conclude(StatusCode.OK, "", body)
 
     def _raise(self, details: str) -> None:
-        """Answers with an error after the servicer raised. The test does not fail."""
+        """Answers with an error after the servicer raised."""
         if not self._is_aborted:
             traceback.print_exc()
+            note_handled("gRPC only gives its caller an error")
         self._conclude(StatusCode.UNKNOWN, details)
 
     def _conclude(self, code: Any, details: str, body: bytes = b"") -> None:
