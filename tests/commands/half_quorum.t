@@ -24,7 +24,7 @@ A Raft may declare that half of an even number of voters commit. The test of hab
   only 1 of 4 voters
   at least 2 are required
   [1]
-  $ verdict complete 'commits_on_half half-elects' run four.json
+  $ verdict complete 'commits_on_half half-elects' run four.json --set faults.1.at=0s
   "verdict":"unexpected"
   "check":"election_safety.leader_without_majority"
   "rule":"majority_elects"

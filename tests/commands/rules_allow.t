@@ -133,7 +133,8 @@ This sole voter has all the votes that it needs, but it does not note its own.
 
 ## A second vote for one candidate may wait for its sync (all)
 
-  $ scenario '"duration": "100ms", "workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": 1}],
+  $ scenario '"duration": "100ms", "workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": 1},
+  >   {"at": "1us", "expire_timer": 1}, {"at": "2us", "expire_timer": 1}, {"at": "3us", "expire_timer": 1}, {"at": "4us", "expire_timer": 1}],
   >   "expect": {"commits_at_least": 100}' | sed 's/"duration": "1s", //' >s.json
   $ parts() { raftsim explain s.json --node "python3 -S $1" | pick -o '^(The rule that was broken|Another observation|Messages from)|granted no vote'; }
   $ parts ../tests/nodes/complete.py

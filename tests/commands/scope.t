@@ -88,6 +88,9 @@ that are off, and the features that the node lacks.
   higher_term_wins*
   Because raftsim cannot tell whether the node acts on the vote that it shows
   no_vote_in_new_term*
+  Because the node may react to a message late, which hides some violations
+  Because the nodes' states without their messages show only some violations
+  Because only a restart shows what the node's own storage has kept
   $ raftsim run writes.json --rules --node $template --json | pick -o '"rules_off":[^]]*]'
   "rules_off":[{"name":"commit_never_falls","kind":"safety","reason":"hides_commit"},{"name":"applies_committed","kind":"safety","reason":"hides_commit"}]
   $ raftsim help rules --table | pick 'voters_lead|^. .late_messages'

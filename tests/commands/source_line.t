@@ -109,7 +109,7 @@ If the cleared vote is saved, the restart that comes without it is not to blame.
 Node 2 campaigns twice, so that its variable does not change, and then hears from the winner.
 
   $ scenario '"nodes": 5, "workload": {"clients": 0}, "expect": {"progress_within": "never"}, "faults": [
-  >   {"at": "0s", "isolate": "all", "for": "15ms"}, {"at": "0s", "expire_timer": [1, 2, 3]},
+  >   {"at": "0s", "isolate": "all", "for": "20100us"}, {"at": "0s", "expire_timer": [1, 2, 3]},
   >   {"at": "10ms", "isolate": 2, "for": "50ms"}, {"at": "10ms", "isolate": 3, "for": "130ms"},
   >   {"at": "20ms", "expire_timer": [1, 2]}, {"at": "140ms", "expire_timer": 3}]' >twice.json
   $ guilty twice.json --rules
@@ -118,7 +118,7 @@ Node 2 campaigns twice, so that its variable does not change, and then hears fro
 
 A vote that is cleared for a new term is none of these, nor is one that only a log for people follows.
 
-  $ raft 's/self.vote not in (None, request."from".)/False/'; guilty test/churn --portable --set host.preempts=false
+  $ raft 's/self.vote not in (None, request."from".)/False/'; guilty $churn
       In step N, node N votes for N:
         >     self.vote = request["from"]
   $ sed -i 's|"rate": "50/s"}|"clients": 0}, "expect": {"progress_within": "never"}|' restart.json
