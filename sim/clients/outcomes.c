@@ -35,6 +35,7 @@ void sim_outcomes_add_reply(struct sim_outcomes *outcomes,
     }
     outcomes->active_us = now_us;
     if (reply->answer == SIM_ANSWER_DONE) {
+        outcomes->last_success_us = now_us;
         outcomes->succeeded_us =
             sim_max(outcomes->succeeded_us, attempt->sent_us);
     }

@@ -26,6 +26,7 @@ struct sim_outcomes {
     uint64_t n_attempts;
     uint64_t active_us;    /* When the latest was sent or clearly answered. */
     uint64_t succeeded_us; /* When the latest that has succeeded was sent. */
+    uint64_t last_success_us; /* When one has last succeeded. */
 };
 
 /* Lets the clients fill in `outcomes`, which must outlive them. The attempts of

@@ -13,7 +13,8 @@
 #define SIM_SCRIPT_VALUE_BYTES 64u
 
 enum sim_script_outcome {
-    SIM_SCRIPT_UNSENT,     /* It has not begun, or waits for its session. */
+    SIM_SCRIPT_NOT_BEGUN,  /* The script has not made the request. */
+    SIM_SCRIPT_UNSENT,     /* Its client has got no session for it. */
     SIM_SCRIPT_UNANSWERED, /* No server has completed it. */
     SIM_SCRIPT_REFUSED,    /* It was sent once, and its server refused it. */
     SIM_SCRIPT_DONE,

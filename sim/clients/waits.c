@@ -2,15 +2,19 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/base/rare.h"
 #include "sim/base/timetable.h"
 #include "sim/clients/histogram.h"
 #include "sim/clients/internal.h"
+#include "sim/clients/whole_waits.h"
 
 /* A time window in which waits are measured. */
 struct span {
     uint64_t from_us, until_us;
+    bool follows_waits; /* `until_us` does not cut a wait that has begun. */
     uint64_t limit_us;
+    uint64_t longest_whole_us; /* with the parts outside the window */
     struct sim_wait_counts ended;
     struct sim_wait longest;
     struct sim_wait unanswered; /* the longest that ended without an answer */
@@ -122,7 +126,9 @@ static uint64_t part_of(const struct client *client, const struct span *span,
 {
     uint64_t since_us = client->wait.since_us;
     uint64_t from_us = since_us > span->from_us ? since_us : span->from_us;
-    uint64_t until_us = now_us < span->until_us ? now_us : span->until_us;
+    uint64_t until_us = span->follows_waits && from_us < span->until_us
+                            ? now_us
+                            : sim_min(now_us, span->until_us);
     return until_us > from_us ? until_us - from_us : 0;
 }
 
@@ -201,6 +207,10 @@ SIM_RARE static void compare_all(const struct sim_clients *clients,
         if (span->until_us > over_us) {
             cursor->begun[kept++] = cursor->begun[i];
         }
+        if (part_of(client, span, now_us) > 0) {
+            span->longest_whole_us =
+                sim_max(span->longest_whole_us, now_us - client->wait.since_us);
+        }
         count(clients, client, span, now_us, end, &span->ended);
         keep_if_longest(clients, client, span, now_us, end, &span->longest);
         if (end != SIM_WAIT_ANSWERED) {
@@ -219,7 +229,7 @@ void clients__wait_begins(struct sim_clients *clients, struct client *client,
     struct client_wait *own = &client->wait;
     struct outage *outage = &clients->waits->outages[kind_of(client)];
     if (client->kind == CLIENT_PROBE || clients->waits->are_ignored ||
-        clients__is_sent_once(client)) {
+        client->is_sent_once) {
         return;
     }
     if (own->given_up == 0 || own->ended_us != now_us) {
@@ -312,6 +322,36 @@ uint32_t sim_clients_watch(struct sim_clients *clients, uint64_t from_us,
                            uint64_t until_us, uint64_t limit_us)
 {
     return add_span(clients->waits, from_us, until_us, limit_us);
+}
+
+uint32_t sim_clients_watch_to_answer(struct sim_clients *clients,
+                                     uint64_t from_us, uint64_t until_us,
+                                     uint64_t limit_us)
+{
+    uint32_t watched = add_span(clients->waits, from_us, until_us, limit_us);
+    clients->waits->spans[watched].follows_waits = true;
+    return watched;
+}
+
+bool sim_clients_still_wait(const struct sim_clients *clients, uint32_t watched,
+                            uint64_t now_us)
+{
+    const struct span *span = &clients->waits->spans[watched];
+    for (uint32_t i = 0; i < clients->count; i++) {
+        const struct client *client = &clients->items[i];
+        if (client->wait.waits && part_of(client, span, now_us) > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool sim_clients_cut_wait(const struct sim_clients *clients, uint32_t watched,
+                          uint64_t now_us)
+{
+    const struct span *span = &clients->waits->spans[watched];
+    return span->longest_whole_us > span->longest.waited_us ||
+           sim_clients_still_wait(clients, watched, now_us);
 }
 
 struct sim_wait_counts

@@ -283,7 +283,9 @@ void expect__check(struct sim_expect_tracker *tracker,
          i < EXPECT_COUNTS; i++) {
         check_count(tracker, state, end_us, &counts.items[i], sample);
     }
-    expect__check_answered_within(tracker, state, end_us);
+    if (!expect__follows_waits(state)) {
+        expect__check_answered_within(tracker, state, end_us);
+    }
     if (tracker->hides_state) {
         return;
     }

@@ -261,6 +261,7 @@ static void check_open_window(struct sim_expect_tracker *tracker,
 {
     uint32_t n_kept = tracker->n_missed;
     keep_end(state, sample);
+    state->end_us = now_us;
     expect__check(tracker, state, now_us, sample);
     for (uint32_t i = n_kept; i < tracker->n_missed; i++) {
         const struct missed missed = tracker->missed[i];
@@ -329,7 +330,9 @@ uint32_t sim_expect_finish(struct sim_expect_tracker *tracker, uint64_t now_us,
         }
         check_cut_short(tracker, now_us);
     }
-    if (is_cut_short(tracker, violation)) {
+    expect__finish_waits(tracker);
+    tracker->is_cut_short = is_cut_short(tracker, violation);
+    if (tracker->is_cut_short) {
         drop_early_misses(tracker);
         is_stopped = true;
     }

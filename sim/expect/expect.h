@@ -81,6 +81,12 @@ void sim_expect_advance(struct sim_expect_tracker *tracker, uint64_t now_us,
 void sim_expect_end(struct sim_expect_tracker *tracker, uint64_t now_us,
                     const struct sim_expect_sample *sample, bool heals);
 
+/* Returns whether the run has to go on after sim_expect_end(), because a client
+ * still waits whose wait has a limit. It goes on for `patience_us`, or for that
+ * limit if that is longer. */
+bool sim_expect_awaits_answers(const struct sim_expect_tracker *tracker,
+                               uint64_t now_us, uint64_t patience_us);
+
 /* Ends the run at `now_us`, writes the first misses to `misses`, and returns
  * their number. `violation` is the one found, or NULL. An unexpected violation
  * is not a miss, because it is reported anyway. An expected one ends the run,

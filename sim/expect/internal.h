@@ -62,6 +62,7 @@ struct window_state {
     bool ends_joint;
     uint64_t end_us;
     uint64_t n_waits, longest_wait_us; /* Only with `wait_window`. */
+    bool cuts_wait;  /* A client may have waited longer than that. */
     bool is_checked; /* Its time had come, and its misses count. */
 };
 
@@ -95,6 +96,8 @@ struct sim_expect_tracker {
     uint64_t ended_us;        /* When it was over. */
     uint32_t n_missed_by_end; /* Misses noted before `ended_us`. */
     bool healed;              /* All faults were ended at `ended_us`. */
+    uint64_t followed_us;     /* The clients were active until then. */
+    bool is_cut_short;        /* An expected violation ended the run early. */
 };
 
 /* --- checks.c: the check of each key -------------------------------------- */
@@ -136,6 +139,16 @@ void expect__check(struct sim_expect_tracker *tracker,
 struct sim_phrase expect__key_text(const char *name);
 
 /* --- responses.c: the keys about clients' responses ----------------------- */
+
+/* Returns whether the window limits waits and has no end of its own. It then
+ * follows each wait to its answer, and is checked when the run is over. */
+static inline bool expect__follows_waits(const struct window_state *state)
+{
+    return state->wait_window != 0 && state->window->until_us == SIM_UNLIMITED;
+}
+
+/* Checks those windows, and sets `cuts_wait` in all. */
+void expect__finish_waits(struct sim_expect_tracker *tracker);
 
 /* Checks "answered_within", and notes a miss if a client waited too long. */
 void expect__check_answered_within(struct sim_expect_tracker *tracker,

@@ -96,13 +96,16 @@ struct listing {
 
 enum need { NEEDS_CLIENTS, NEEDS_WAITS, NEEDS_STATE };
 
-/* Returns why the window's keys of this kind were not checked, or NULL. */
-static const char *why_unchecked(const struct listing *listing, enum need need)
+/* Returns why the window's keys of this kind were not checked, or NULL. An
+ * expected violation does not keep a key from being met that `is_reached`. */
+static const char *why_unchecked(const struct listing *listing, enum need need,
+                                 bool is_reached)
 {
     if (need == NEEDS_STATE && listing->tracker->hides_state) {
         return "a " SIM_OPAQUE_NOUN " hides its state";
     }
-    if (!listing->state->is_checked) {
+    if (!listing->state->is_checked &&
+        !(is_reached && listing->tracker->is_cut_short)) {
         return "the run ended before its window did";
     }
     return need == NEEDS_WAITS && listing->state->n_waits == 0
@@ -114,6 +117,7 @@ static const char *why_unchecked(const struct listing *listing, enum need need)
 struct key {
     struct sim_phrase name; /* The rest of its pointer: "leader", "log/0". */
     enum need need;
+    bool is_reached;                   /* No later event can make it miss. */
     struct sim_phrase argument;        /* It follows the key in the title. */
     struct sim_phrase if_met;          /* Its text, unless it was missed. */
     struct sim_phrase limit, measured; /* The cells of its row. */
@@ -179,7 +183,7 @@ static struct sim_expectation *add_key(const struct listing *listing,
     const struct window_state *state = listing->state;
     const char *name = key->name.text;
     const struct missed *missed = find_miss(listing, name);
-    const char *reason = why_unchecked(listing, key->need);
+    const char *reason = why_unchecked(listing, key->need, key->is_reached);
     if (reason == NULL && tracker->n_missed == SIM_EXPECT_MAX_MISSES) {
         reason = "too many others were missed";
     }
@@ -230,14 +234,15 @@ static struct key key_of_count(struct sim_phrase name, enum need need,
 static struct key key_of_deadline(const char *name, enum need need,
                                   uint64_t limit_us, uint64_t took_us)
 {
-    return (struct key){.name = sim_phrase("%s", name),
-                        .need = need,
-                        .argument = cell(sim_duration(limit_us)),
-                        .limit = cell(sim_span(limit_us)),
-                        .measured =
-                            took_us == SIM_NEVER
-                                ? sim_phrase("none")
-                                : cell(sim_span_beside(took_us, limit_us))};
+    return (struct key){
+        .name = sim_phrase("%s", name),
+        .need = need,
+        .is_reached = need != NEEDS_WAITS && took_us <= limit_us,
+        .argument = cell(sim_duration(limit_us)),
+        .limit = cell(sim_span(limit_us)),
+        .measured = took_us == SIM_NEVER
+                        ? sim_phrase("none")
+                        : cell(sim_span_beside(took_us, limit_us))};
 }
 
 /* Returns "from 2s to 4s". */
@@ -261,6 +266,7 @@ static void add_count(const struct listing *listing, const struct count *count,
     if (count->at_least > 0) {
         struct key key = key_of_count(sim_phrase("%ss_at_least", count->what),
                                       need, count->at_least, rise);
+        key.is_reached = rise >= count->at_least;
         key.if_met = if_met;
         add_key(listing, &key);
     }
@@ -300,13 +306,19 @@ static void add_answered_within(const struct listing *listing)
     uint64_t limit_us = state->answers->within_us;
     struct key key = key_of_deadline("answered_within", NEEDS_WAITS, limit_us,
                                      state->longest_wait_us);
-    key.if_met = sim_phrase(
-        "the longest of %s %s took %s", sim_count(state->n_waits, "wait").text,
-        span_of(state).text, sim_duration(state->longest_wait_us).text);
+    key.if_met =
+        sim_phrase("the longest of %s %s took %s%s",
+                   sim_count(state->n_waits, "wait").text, span_of(state).text,
+                   state->cuts_wait ? "at least " : "",
+                   sim_duration(state->longest_wait_us).text);
     struct sim_expectation *item = add_key(listing, &key);
     const struct missed *missed = find_miss(listing, key.name.text);
     if (missed != NULL) {
         note_late_answers(item, &missed->miss.symptom, limit_us);
+    }
+    bool shows_time = missed == NULL || state->longest_wait_us > limit_us;
+    if (state->cuts_wait && shows_time) {
+        item->measured = sim_phrase("at least %s", item->measured.text);
     }
 }
 
@@ -344,7 +356,9 @@ static void add_elections(const struct listing *listing)
     if (sim_expect_new_leader_us(window) > 0) {
         struct key key = key_of_deadline(
             "new_leader_within", NEEDS_STATE, sim_expect_new_leader_us(window),
-            state->awaits_election ? SIM_NEVER : state->elected_after_us);
+            state->phase == AHEAD || state->awaits_election
+                ? SIM_NEVER
+                : state->elected_after_us);
         key.if_met =
             sim_phrase("node %u was elected %s after %s", state->elected,
                        sim_duration(state->elected_after_us).text, from.text);

@@ -188,7 +188,9 @@ static struct finding judge_write(const struct sim_request_checks *checks,
         .measured = sim_phrase("%scommitted", is_committed ? "" : "not "),
         .is_met = is_committed == write->expect_committed,
         .is_final = is_committed};
-    if (!is_committed && !shows_commit(checks, write)) {
+    if (result->outcome == SIM_SCRIPT_UNSENT) {
+        finding.measured = sim_phrase("no session");
+    } else if (!is_committed && !shows_commit(checks, write)) {
         finding.unknown = "the write was not confirmed, and the node does not "
                           "show whether it is in the log";
     } else if (!is_committed && result->outcome == SIM_SCRIPT_REFUSED) {
@@ -252,12 +254,9 @@ static void add_request(const struct sim_request_checks *checks,
         finding.unknown = "only client programs send requests to this node";
     } else if (!is_complete && !finding.is_final) {
         finding.unknown = "the run ended early";
-    } else if (result.outcome == SIM_SCRIPT_UNSENT) {
+    } else if (result.outcome == SIM_SCRIPT_NOT_BEGUN ||
+               (result.outcome == SIM_SCRIPT_UNSENT && finding.is_met)) {
         finding.unknown = "the request was never sent";
-    } else if (result.is_open && !finding.is_final &&
-               checks->cluster->now_us - result.sent_us <
-                   checks->cluster->scenario->workload.timeout_us) {
-        finding.unknown = "the run ended before the client's timeout";
     }
 
     const struct sim_phrase pointer =

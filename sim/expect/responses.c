@@ -1,12 +1,14 @@
 /* Checks a test's expectation "answered_within": that no client waits longer
  * than that for an answer in a time window. A miss describes the longest
  * wait. */
+#include <assert.h>
 #include <inttypes.h>
 #include <string.h>
 
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "sim/clients/waits.h"
+#include "sim/clients/whole_waits.h"
 #include "sim/expect/internal.h"
 
 void sim_expect_measure_waits(struct sim_expect_tracker *tracker,
@@ -23,13 +25,34 @@ void sim_expect_measure_waits(struct sim_expect_tracker *tracker,
                                   ? 0
                                   : window - expect->during + 1];
         state->answers = answers;
-        if (answers->within_us > 0) {
-            state->wait_window = sim_clients_watch(
-                clients, window->from_us,
-                sim_min(window->until_us, scenario->duration_us),
-                answers->within_us);
+        if (answers->within_us == 0) {
+            continue;
+        }
+        state->wait_window =
+            window->until_us == SIM_UNLIMITED
+                ? sim_clients_watch_to_answer(clients, window->from_us,
+                                              scenario->duration_us,
+                                              answers->within_us)
+                : sim_clients_watch(clients, window->from_us, window->until_us,
+                                    answers->within_us);
+    }
+}
+
+bool sim_expect_awaits_answers(const struct sim_expect_tracker *tracker,
+                               uint64_t now_us, uint64_t patience_us)
+{
+    assert(tracker->ended);
+    for (uint32_t i = 0; i < tracker->count; i++) {
+        const struct window_state *state = &tracker->windows[i];
+        if (expect__follows_waits(state) &&
+            now_us - tracker->ended_us <=
+                sim_max(patience_us, state->answers->within_us) &&
+            sim_clients_still_wait(tracker->clients, state->wait_window,
+                                   now_us)) {
+            return true;
         }
     }
+    return false;
 }
 
 void expect__check_answered_within(struct sim_expect_tracker *tracker,
@@ -62,9 +85,26 @@ void expect__check_answered_within(struct sim_expect_tracker *tracker,
                  wait->waited_us > within_us ? "the longest" : "one of them");
 }
 
+void expect__finish_waits(struct sim_expect_tracker *tracker)
+{
+    uint64_t end_us = sim_max(tracker->followed_us, tracker->ended_us);
+    for (uint32_t i = 0; i < tracker->count; i++) {
+        struct window_state *state = &tracker->windows[i];
+        if (state->phase == AHEAD || state->wait_window == 0) {
+            continue;
+        }
+        if (expect__follows_waits(state)) {
+            expect__check_answered_within(tracker, state, end_us);
+        }
+        state->cuts_wait =
+            sim_clients_cut_wait(tracker->clients, state->wait_window, end_us);
+    }
+}
+
 void sim_expect_follow_waits(struct sim_expect_tracker *tracker,
                              uint64_t now_us)
 {
+    tracker->followed_us = now_us;
     for (uint32_t i = 0; i < tracker->n_missed; i++) {
         if (tracker->missed[i].miss.symptom.wait != NULL) {
             sim_clients_longest_wait(tracker->clients,

@@ -3,6 +3,8 @@
 #include <inttypes.h>
 #include <stddef.h>
 
+#include "sim/base/event_queue.h"
+#include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "sim/check/checks.h"
 #include "sim/check/evidence.h"
@@ -15,6 +17,9 @@
  * answer may wait for a few heartbeats. */
 #define SETTLING_TIMEOUTS 1u
 #define IDLE_TIMEOUTS 2u
+
+/* The run waits this many for idle clients: 9 s with the default settings. */
+#define MAX_BUSY_TIMEOUTS 30u
 
 static uint64_t counts_from_us(const struct sim_losses *losses,
                                const struct sim_cluster *cluster)
@@ -57,14 +62,29 @@ static const char *why_unchecked(const struct sim_losses *losses,
         scenario->raft.failed_allocations_ppm > 0) {
         return "the scenario's settings can lose a request";
     }
-    if (losses->outcomes.n_attempts == losses->attempts_before) {
-        return "no request was sent after the last fault or election";
-    }
-    return losses->outcomes.active_us +
-                       sim_timeouts_us(cluster, IDLE_TIMEOUTS) >
-                   cluster->now_us
-               ? "the clients were still busy; let them stop sooner"
+    return losses->outcomes.n_attempts == losses->attempts_before
+               ? "no request was sent after the last fault or election"
                : NULL;
+}
+
+static uint64_t idle_from_us(const struct sim_losses *losses,
+                             const struct sim_cluster *cluster)
+{
+    return losses->outcomes.active_us + sim_timeouts_us(cluster, IDLE_TIMEOUTS);
+}
+
+/* Returns the time before which a request without an answer is overdue. */
+static uint64_t overdue_before_us(const struct sim_losses *losses,
+                                  const struct sim_cluster *cluster)
+{
+    const struct sim_outcomes *outcomes = &losses->outcomes;
+    if (idle_from_us(losses, cluster) <= cluster->now_us) {
+        return outcomes->succeeded_us;
+    }
+    /* A cluster that works through a backlog has had a success meanwhile. */
+    return outcomes->last_success_us < losses->ended_us
+               ? losses->ended_us
+               : sim_min(outcomes->succeeded_us, losses->ended_us);
 }
 
 static bool is_lost(const struct sim_losses *losses,
@@ -72,7 +92,7 @@ static bool is_lost(const struct sim_losses *losses,
                     const struct sim_attempt *attempt)
 {
     if (attempt->sent_us < counts_from_us(losses, cluster) ||
-        attempt->sent_us >= losses->outcomes.succeeded_us) {
+        attempt->sent_us >= overdue_before_us(losses, cluster)) {
         return false;
     }
     if (attempt->is_command) {
@@ -103,12 +123,15 @@ static void report(const struct sim_losses *losses,
     }
     sim_text_add(
         &text,
-        ", although node %u has led without any fault since %s, and "
-        "later requests have succeeded. The cluster lost %" PRIu64
+        ", although node %u has led without any fault since %s%s. The cluster "
+        "lost %" PRIu64
         " of %s. If that was a refusal, the node has to report it as one. A "
         "Raft that drops requests on purpose can declare drops_requests.",
-        cluster->leader, sim_seconds(losses->since_us).text, n_lost,
-        sim_count(losses->n_checked, "request").text);
+        cluster->leader, sim_seconds(losses->since_us).text,
+        attempt->sent_us < losses->outcomes.succeeded_us
+            ? ", and later requests have succeeded"
+            : "",
+        n_lost, sim_count(losses->n_checked, "request").text);
     struct sim_evidence *evidence = sim_checker_new_evidence(cluster->checker);
     sim_show_text(evidence, "lost a", request);
     sim_show_node(evidence, "at", attempt->node);
@@ -116,14 +139,29 @@ static void report(const struct sim_losses *losses,
     sim_progress_fail(progress, SIM_CHECK_REQUEST_LOST, symptom, &text);
 }
 
-void sim_losses_judge(struct sim_losses *losses, struct sim_progress *progress)
+/* Returns whether the clients may still become idle in time. */
+static bool awaits_idle_clients(struct sim_losses *losses,
+                                const struct sim_cluster *cluster)
+{
+    uint64_t due_us =
+        sim_min(idle_from_us(losses, cluster),
+                losses->ended_us + sim_timeouts_us(cluster, MAX_BUSY_TIMEOUTS));
+    if (due_us <= cluster->now_us) {
+        return false;
+    }
+    if (losses->wake_us <= cluster->now_us) {
+        losses->wake_us = due_us;
+        sim_event_queue_push(cluster->queue, due_us, SIM_QUEUE_DEADLINE,
+                             SIM_DEADLINE_OF_AUDIT, 0);
+    }
+    return true;
+}
+
+static void check_attempts(struct sim_losses *losses,
+                           struct sim_progress *progress)
 {
     const struct sim_cluster *cluster = progress->cluster;
     const struct sim_outcomes *outcomes = &losses->outcomes;
-    losses->why_unchecked = why_unchecked(losses, cluster);
-    if (losses->why_unchecked != NULL) {
-        return;
-    }
     losses->n_checked = outcomes->n_attempts - losses->attempts_before;
 
     const struct sim_attempt *first = NULL;
@@ -136,5 +174,30 @@ void sim_losses_judge(struct sim_losses *losses, struct sim_progress *progress)
     }
     if (first != NULL) {
         report(losses, progress, first, n_lost);
+    } else if (idle_from_us(losses, cluster) > cluster->now_us &&
+               overdue_before_us(losses, cluster) < losses->ended_us) {
+        losses->why_unchecked = "the cluster was still working through the "
+                                "clients' requests; lower the load";
+        losses->n_checked = 0;
     }
+}
+
+bool sim_losses_judge(struct sim_losses *losses, struct sim_progress *progress)
+{
+    const struct sim_cluster *cluster = progress->cluster;
+    if (losses->is_judged) {
+        return true;
+    }
+    if (losses->ended_us == 0) {
+        losses->ended_us = cluster->now_us;
+    }
+    losses->why_unchecked = why_unchecked(losses, cluster);
+    if (losses->why_unchecked == NULL) {
+        if (awaits_idle_clients(losses, cluster)) {
+            return false;
+        }
+        check_attempts(losses, progress);
+    }
+    losses->is_judged = true;
+    return true;
 }

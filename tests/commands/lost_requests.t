@@ -6,7 +6,7 @@ A healthy cluster has to answer each request, although the client's retry would 
   $ ignores() { sed "s/WHEN/$1/" store.in >store_raft.py; sed "$2" ../tests/python/store.py >mine.py; rm -rf __pycache__; }
   $ bursts() {
   >   raftsim run test/bursts --portable --node mine.py "$@" | unwrap | squeeze |
-  >     pick -o 'with an unknown outcome|loses_no_request (met|missed|MISSED|not checked)|The (node declares|clients were|scenario.s settings)|No request was sent|AS EXPECTED|FAILED'
+  >     pick -o 'with an unknown outcome|loses_no_request (met|missed|MISSED|not checked)|The (node declares|scenario.s settings)|No request was sent|AS EXPECTED|FAILED'
   > }
 
 ## A request that a healthy leader ignores is lost (all)
@@ -49,7 +49,7 @@ The clients give up each attempt long before its answer comes.
   loses_no_request met
   AS EXPECTED
 
-## It is not checked if a request may get lost, or an answer may still come (all)
+## It is not checked if a request may get lost (all)
 
   $ ignores 'self.n == 9'
   $ bursts --set 'faults=[{"at": "0s", "expire_timer": 1}, {"at": "2s", "crash": 3, "for": "10ms"}]'
@@ -59,10 +59,6 @@ The clients give up each attempt long before its answer comes.
   $ bursts --set network.drop=0.01%
   loses_no_request not checked
   The scenario's settings
-  AS EXPECTED
-  $ bursts --set duration=1500ms
-  loses_no_request not checked
-  The clients were
   AS EXPECTED
 
 ## A Raft may declare that it drops requests, but not all of them (all)
