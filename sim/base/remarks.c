@@ -31,6 +31,8 @@ static const struct {
     [SIM_REMARK_NOT_CHECKED] = {"not_checked", SIM_REMARK_NEVER_FAILS},
     [SIM_REMARK_ADAPTED] = {"adapted", SIM_REMARK_NEVER_FAILS},
     [SIM_REMARK_COVERED] = {"covered", SIM_REMARK_NEVER_FAILS},
+    [SIM_REMARK_UNDECIDED] = {"undecided", SIM_REMARK_NEVER_FAILS},
+    [SIM_REMARK_LACKING] = {"lacking", SIM_REMARK_NEVER_FAILS},
 };
 
 const char *sim_remark_name(enum sim_remark_kind kind)

@@ -52,6 +52,9 @@ enum sim_remark_kind {
     SIM_REMARK_ADAPTED,     /* a value that was changed for another Raft */
     SIM_REMARK_COVERED, /* a rule that was broken in a run whose violation is
                            waived; `pointer` holds its name */
+    /* Only the command adds these, which keep it from passing: */
+    SIM_REMARK_UNDECIDED, /* a user's expectation that was not evaluated */
+    SIM_REMARK_LACKING,   /* a user's key whose feature the Raft lacks */
     SIM_REMARK_KIND_COUNT
 };
 

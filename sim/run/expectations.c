@@ -270,6 +270,16 @@ static bool is_expected(const struct sim_simulation *simulation,
                                 : *(const bool *)(expect + key->flag);
 }
 
+bool sim_is_key_of_check(const char *pointer)
+{
+    for (size_t i = 0; i < N_KEYS; i++) {
+        if (strcmp(pointer, sim_phrase("/expect/%s", keys[i].name).text) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool has_regular_end(const struct sim_simulation *simulation)
 {
     const struct sim_result *result = &simulation->result;

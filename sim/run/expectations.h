@@ -15,4 +15,9 @@ void sim_simulation_list_expectations(const struct sim_simulation *simulation,
 void simulation__remark_unchecked(const struct sim_simulation *simulation,
                                   struct sim_remarks *remarks);
 
+/* Returns whether the JSON pointer is that of a key which turns on a check,
+ * such as "settles". An expected violation may need such a key, and ends its
+ * check. */
+bool sim_is_key_of_check(const char *pointer);
+
 #endif

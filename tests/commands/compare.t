@@ -70,7 +70,7 @@
   $ compare add.json --node $nodes/tick.so | pick '^(Why runs|scenario seed|add.json 1)'
   Why runs of tick failed
   scenario seed why
-  add.json 1 /faults/0: the fault "add" was not completed: this implementation cannot change its members
+  add.json 1 the scenario needs members, which this Raft lacks
   $ scenario '"expect": {"commits_at_least": 1000000}' >never.json
   $ compare never.json --node builtin | pick '^never.json misses'
   never.json misses /expect/commits_at_least

@@ -12,7 +12,7 @@ A run passes only if each of its failures is excused by itself. against.t has th
   $ twice='/raft->voted_for == 0 || raft->voted_for == candidate/d'
   $ deaf='s/^    if (message->term > raft->term) {/    if (message->term > raft->term \&\& message->type != APPENDED) {/'
 
-## An expected violation excuses only what a longer run might have made good
+## An expected violation leaves undecided what a longer run might have made good, and no more
 
   $ expecting() {
   >   echo '{"nodes": 3, "network": {"drop": "20%"}, "expect": {"violation": "leader_completeness", '"$1"'},
@@ -24,7 +24,10 @@ A run passes only if each of its failures is excused by itself. against.t has th
   1 expectation
   1 expectation
   $ expecting '"elections_at_most": 9'; expecting '"commits_at_least": 9999, "leader": 3'; expecting '"during": [{"from": "8s", "elections_at_least": 1}]'
-  0
+  1
+  1
+  1
+  $ expecting '"elections_at_least": 1'; expecting '"leader_within": "5s"'
   0
   0
 

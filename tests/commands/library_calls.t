@@ -200,8 +200,8 @@ So it is if the acknowledgement waits for another save, but not if the node stop
   [1]
   $ failing '"saves": "30%"'
   $ raftsim run s.json --node ./my.so | pick 'saves'
-  The fault "fail_calls" never happened: saves cannot fail in this
-  The node lacks failed_saves (required), pre_vote (optional), check_quorum
+  /faults/0/fail_calls: the scenario needs failed_saves, which this Raft lacks
+  NOT TESTED: the scenario needs failed_saves, which this Raft lacks (--node ./my.so)
   [1]
 
 ## A topic does not count if no such call has failed (all)

@@ -71,9 +71,9 @@ The run of a seed differs between compilers and C libraries.
   "name":"upgrade","result":"not_tested","runs":0,"floor":0,"reason":"the node has no new version"
   [1]
   $ scenario '"workload": {"clients": 0}, "faults": [{"at": "1ms", "upgrade": 1}]' >one.json
-  $ run one.json | unwrap | pick -o '[Tt]he fault "upgrade"[^.]*version|upgrade .required.'
+  $ run one.json | unwrap | pick -o 'NOT TESTED[^,]*|upgrade .required.'
   upgrade (required)
-  The fault "upgrade" never happened: this implementation has no new version
+  NOT TESTED: the scenario needs upgrade
   [1]
 
 ## A missing program is found before any run

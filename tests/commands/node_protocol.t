@@ -59,7 +59,7 @@ A voter that does the same is still accused.
   > {"at": "400ms", "crash": "a follower", "for": "400ms"}, {"at": "900ms", "transfer": "a follower"},
   > {"at": "1100ms", "crash": "all", "for": "50ms"}]'
   $ for variant in '' immediate raftsim opaque 'no-vote opaque' no-role no-log; do
-  >   run "$variant" | pick -o '[1-9][0-9]* installed|^AS EXP.*|^FAILED.*' | sed 's/^[0-9]* //' | xargs
+  >   run "$variant" | pick -o '[1-9][0-9]* installed|^AS EXP.*|^FAILED.*|^UNDECIDED' | sed 's/^[0-9]* //' | xargs
   > done
   installed AS EXPECTED
   installed AS EXPECTED
@@ -67,7 +67,8 @@ A voter that does the same is still accused.
   installed AS EXPECTED
   installed AS EXPECTED
   installed AS EXPECTED
-  installed AS EXPECTED; 1 expectation not checked
+  installed UNDECIDED
+  [1]
 
 ## What is not seen is not evaluated (all)
 
@@ -298,9 +299,10 @@ Nor does raftsim see how far a learner has come.
 ## Given logs need a program that can take them (all)
 
   $ story '"initial": [{"node": 1, "term": 3, "log": [1, 2, 3]}, {"node": 2, "term": 3, "log": [1, 2, 3]}]'
-  $ run '' | pick 'lacks|^leaders'
+  $ run '' | pick '^lacks|^leaders'
   lacks initial_logs (required), pre_vote (optional), check_quorum (optional)
   leaders 1 elected, highest term 1
+  [1]
   $ run initial | pick 'lacks|^leaders'
   lacks pre_vote (optional), check_quorum (optional)
   leaders 1 elected, highest term 4

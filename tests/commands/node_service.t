@@ -12,7 +12,7 @@ What the Python kit makes of each returned value is tested in tests/kits/python.
   >   sed -i "$@" store.py; refused run "${scenario:-calm.json}" | sed -n "s/^raftsim: --node '[^']*': //p"
   > }
   $ clients='"workload": {"clients": 6, "rate": "60/s", "keys": 1, "timeout": "40ms",
-  >   "operations": {"set": 2, "compare_and_set": 1, "read": 5, "read_log": 1}}'
+  >   "operations": {"set": 3, "read": 5, "read_log": 1}}'
   $ scenario "$clients" >calm.json
   $ scenario "$clients"', "faults": [{"when": {"leader_elected": "any"}, "after": "150ms",
   >   "isolate": "it"}]' | sed 's/"1s"/"1400ms"/' >deposed.json

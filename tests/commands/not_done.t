@@ -6,10 +6,9 @@ What raftsim did not do is not reported as done.
 ## The data that a program stores itself is not corrupted in its place (all)
 
   $ scenario '"workload": {"clients": 0}, "faults": [{"at": "600ms", "corrupt": 2, "what": "hard_state"}, {"at": "700ms", "restart": 2}]' >s.json
-  $ raftsim run --details s.json --node "$complete files" --trace - | pick -o 'refuses to start|corruption \(required\)|The fault [^:]*|^(FAILED|AS EXPECTED)'
+  $ raftsim run --details s.json --node "$complete files" --trace - | pick -o 'refuses to start|corruption \(required\)|^NOT TESTED'
   corruption (required)
-  The fault "corrupt" never happened
-  FAILED
+  NOT TESTED
   [1]
   $ raftsim run s.json --node "$complete files" --portable | unwrap | pick -o 'the optional fault [^:]*|AS EXPECTED'
   the optional fault "corrupt" never happened
@@ -24,15 +23,14 @@ If raftsim is the storage, the checksums are its own.
 ## Such a program loses no durable writes, and gets no initial logs (all)
 
   $ scenario '"workload": {"clients": 0}, "faults": [{"at": "600ms", "crash": 2, "lost_writes": "all"}]' >s.json
-  $ raftsim run s.json --node "$complete" | pick -o 'The fault [^:]*|^(FAILED|AS EXPECTED)'
-  The fault "crash" never happened
-  FAILED
+  $ raftsim run s.json --node "$complete" | pick -o '^NOT TESTED[^,]*'
+  NOT TESTED: the scenario needs lost_writes
   [1]
   $ scenario '"workload": {"clients": 0}, "disk": {"fsync_lies": "50%"}, "initial": [{"node": 1, "log": [1]}]' >s.json
   $ for storage in files raftsim; do
-  >   raftsim run s.json --node "$complete $storage" --strict --details | pick -o 'no fsync lied|all disks began empty|^(FAILED|AS EXPECTED)' | xargs
+  >   raftsim run s.json --node "$complete $storage" | pick -o '^/[a-z_/]*|^(NOT TESTED|AS EXPECTED)' | xargs
   > done
-  no fsync lied all disks began empty FAILED
+  /initial /disk/fsync_lies NOT TESTED
   AS EXPECTED
 
 ## A setting wins over the limits of a program, and over what --portable changes (all)

@@ -1,7 +1,7 @@
 What becomes of a scripted request: "once", "expect_committed" and "expect_value".
 
   $ cp ../scenarios/minority-write.json s.json
-  $ rows() { raftsim run s.json "$@" | unnamed | pick '^(write|read) x|^(The write|The run ended)|^(FAILED|AS EXPECTED)'; }
+  $ rows() { raftsim run s.json "$@" | unnamed | pick '^(write|read) x|^(The write|The run ended)|^(FAILED|AS EXPECTED|UNDECIDED)'; }
   $ lost=faults.2.propose
 
 ## A write that is sent once to a leader in the minority is lost
@@ -77,9 +77,8 @@ The leader crashes after the followers have got the entry.
   write x = a not committed committed MISSED s.json:1
   [1]
   $ late '"read": {"to": 3, "key": "x", "expect_value": ""}' --set expect.progress_within=never
-  read x no value not checked
-  The run ended before the client's timeout.
-  AS EXPECTED; 1 expectation not checked (raftsim's built-in Raft)
+  read x no value no value met
+  AS EXPECTED (raftsim's built-in Raft)
 
 ## The tables of a miss are about its request
 
@@ -155,7 +154,8 @@ The leader crashes after the followers have got the entry.
   write x = lost not committed not checked
   The write was not confirmed, and the node does not show whether it is in
   read x "old" "old" met
-  AS EXPECTED; 1 expectation not checked
+  UNDECIDED: 1 expectation could not be checked
+  [1]
   $ rows --node 'python3 -S ../tests/nodes/complete.py black-box' --set $lost.once=false | pick MISSED
   write x = lost not committed committed MISSED s.json:14
   read x "old" "lost" MISSED s.json:16

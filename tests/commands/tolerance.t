@@ -25,7 +25,7 @@ builds the toy Raft in that way.
   $ lasting() {
   >   scenario "${2:+$2,}"'"duration": "1s", "faults": [{"at": "500ms", '"$1"'}],
   >     "expect": {"despite_faults": true, "keeps_promises": true}' >lasting.json
-  >   raftsim run lasting.json --seeds 1..5 "${@:3}" | pick -o 'no fault stayed|[0-9]+ of 5 runs as expected' | xargs
+  >   raftsim run lasting.json --seeds 1..5 "${@:3}" | pick -o '[0-9]+ of 5 runs as expected|5 with an unchecked expectation' | xargs
   > }
 
 ## An adapter that needs every node, to commit or to be elected (all)
@@ -160,15 +160,20 @@ Without a majority; a leader that is cut off but keeps its clients; a leader wit
 campaigns for ever; messages that may be lost.
 
   $ lasting '"crash": "majority"'
-  no fault stayed 5 of 5 runs as expected
+  0 of 5 runs as expected 5 with an unchecked expectation
+  [1]
   $ lasting '"isolate": "leader"' '"raft": {"check_quorum": false}'
-  no fault stayed 5 of 5 runs as expected
+  0 of 5 runs as expected 5 with an unchecked expectation
+  [1]
   $ lasting '"disk": {"nodes": "leader", "fsync": "400ms"}'
-  no fault stayed 5 of 5 runs as expected
+  0 of 5 runs as expected 5 with an unchecked expectation
+  [1]
   $ lasting '"cut": {"from": "rest", "to": "a follower"}' '"raft": {"pre_vote": false}'
-  no fault stayed 5 of 5 runs as expected
+  0 of 5 runs as expected 5 with an unchecked expectation
+  [1]
   $ lasting '"crash": "leader"' '"network": {"drop": "10%"}'
-  no fault stayed 5 of 5 runs as expected
+  0 of 5 runs as expected 5 with an unchecked expectation
+  [1]
 
 ## A Raft with threads may give up calls to a distant node, but not to a near one (all)
 
@@ -181,7 +186,8 @@ campaigns for ever; messages that may be lost.
   $ timeout() { change ../tests/python/threaded_raft.py "s/^CALL_TIMEOUT = .*/CALL_TIMEOUT = $1/" >threaded_raft.py; }
   $ timeout 0.05; far 8ms; far 30ms
   verdict:as_expected
-  verdict:as_expected no fault stayed
+  verdict:not_evaluated
+  [1]
 
 ## Faults that heal after a first wait are not blamed for the stall in the second (all)
 
@@ -209,9 +215,10 @@ The distant node comes to lead after the end, so its links heal. This Raft never
   $ scenario '"duration": "3s", "raft": {"max_entries_per_message": 1, "max_inflight_messages": 1},
   >   "faults": [{"at": "0s", "expire_timer": 1}, {"at": "100ms", "disk": {"nodes": 3, "fsync": "100ms"}}],
   >   "expect": {"despite_faults": true, "progress_within": "2s"}' >behind.json
-  $ raftsim run behind.json --details | pick -o '^backlog|^AS EXPECTED'
+  $ raftsim run behind.json --details | pick -o '^backlog|^UNDECIDED'
   backlog
-  AS EXPECTED
+  UNDECIDED
+  [1]
 
 ## The audit does not rely on a node that is always slower than an election timeout
 
@@ -263,10 +270,10 @@ A cluster that is too slow without its first leader still fails.
 
   $ scenario '"duration": "10ms", "faults": [{"at": "0s", "crash": "leader", "optional": true}],
   >   "expect": {"despite_faults": true, "progress_within": "never"}' >never.json
-  $ raftsim run never.json --details | pick -o '^virtual time [0-9.]*|no fault stayed|^AS EXPECTED'
+  $ raftsim run never.json --details | pick -o '^virtual time [0-9.]*|^UNDECIDED'
   virtual time 0.010000
-  no fault stayed
-  AS EXPECTED
+  UNDECIDED
+  [1]
 
 ## Progress is due between faults that wait for it
 
@@ -304,9 +311,10 @@ Node 1 makes node 4 a voter while it is cut off. The next leader gives node 4 a 
   >   "workload": {"clients": 0}, "expect": {"despite_faults": true}, "faults": [
   >   {"at": "190ms", "cut": {"from": 1, "to": [2, 3, 4]}, "for": "254ms"}, {"at": "310ms", "add": 4, "optional": true},
   >   {"at": "440ms", "isolate": 3, "for": "194ms"}, {"at": "624ms", "cut": {"from": 2, "to": 1}}, {"at": "644ms", "crash": 2}]' >lost.json
-  $ raftsim run lost.json | pick -o 'despite_faults not checked|^AS EXPECTED'
+  $ raftsim run lost.json | pick -o 'despite_faults not checked|^UNDECIDED'
   despite_faults not checked
-  AS EXPECTED
+  UNDECIDED
+  [1]
 
 ## A new voter that only lacks that change has to vote (all)
 
@@ -328,6 +336,7 @@ Node 1 makes node 4 a voter while it is cut off. The next leader gives node 4 a 
   $ late ''; late ', "for": "700ms"'
   "highest_term":1
   "highest_term":later
+  [1]
 
 ## The end does not wait for a script whose request was rejected
 
@@ -335,6 +344,7 @@ Node 1 makes node 4 a voter while it is cut off. The next leader gives node 4 a 
   >   "faults": [{"at": "500ms", "remove": 1, "optional": true}, {"after": "0s", "crash": 1, "optional": true}]' >rejected.json
   $ raftsim run rejected.json --details | pick -o 'virtual time *[0-9]*' | squeeze
   virtual time 1
+  [1]
 
 ## A run is counted if a slow follower did not have to keep up (all)
 

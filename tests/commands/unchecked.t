@@ -37,6 +37,7 @@ What was asked for is evaluated, or the result names it. test_accounts.py draws 
   $ steps=$(raftsim run s.json --json | python3 -c 'import json, sys; print(json.load(sys.stdin)["steps"])')
   $ raftsim run s.json -q --max-steps $((steps + 50)) | pick -o 'keeps_promises: not checked, because the limit on steps'
   keeps_promises: not checked, because the limit on steps
+  [1]
 
 ## A command that has tested no scenario is undecided
 

@@ -6,6 +6,7 @@
 
 #include "sim/base/json_write.h"
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/terminal.h"
 
@@ -17,6 +18,19 @@ cJSON *json_parse(const char *text, size_t size)
 cJSON *json_member(const cJSON *object, const char *name)
 {
     return cJSON_GetObjectItemCaseSensitive(object, name);
+}
+
+cJSON *json_at_pointer(cJSON *tree, const char *pointer)
+{
+    while (tree != NULL && *pointer == '/') {
+        size_t size = strcspn(pointer + 1, "/");
+        struct sim_phrase name = sim_phrase("%.*s", (int)size, pointer + 1);
+        tree = cJSON_IsArray(tree)
+                   ? cJSON_GetArrayItem(tree, (int)strtol(name.text, NULL, 10))
+                   : json_member(tree, name.text);
+        pointer += 1 + size;
+    }
+    return tree;
 }
 
 const char *json_text(const cJSON *object, const char *name)

@@ -21,6 +21,9 @@ cJSON *json_parse(const char *text, size_t size);
 /* Returns the member, or NULL if it or the object is missing. */
 cJSON *json_member(const cJSON *object, const char *name);
 
+/* Returns the value at a JSON pointer that has no escapes, or NULL. */
+cJSON *json_at_pointer(cJSON *tree, const char *pointer);
+
 /* Returns the member's text, or NULL if it is not a string. */
 const char *json_text(const cJSON *object, const char *name);
 

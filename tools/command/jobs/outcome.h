@@ -59,6 +59,7 @@ struct outcome {
     /* Masks of the SIM_FEATURE_... that the node does not have. */
     uint32_t lacks;          /* Those that the scenario requires. */
     uint32_t lacks_optional; /* Those that it can do without. */
+    bool is_not_tested;      /* It was safe, but lacked what it needs. */
     /* Mask of SIM_OFF_...: why checks of Raft's rules were off. It may be 0 if
      * the reasons are those of every run of this node type. */
     uint32_t rules_off;

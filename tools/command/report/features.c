@@ -1,6 +1,7 @@
 #include "tools/command/report/features.h"
 
 #include "tools/command/cli/json_tree.h"
+#include "tools/command/runner/lacking.h"
 
 void bit_names_put(struct sim_json_writer *json, const char *key, uint32_t bits,
                    bit_name *name_of)
@@ -49,6 +50,13 @@ char *features_describe_needs(struct unmet_needs needs)
         sim_text_put(&text, "the built-in Raft");
     } else {
         features_add(&text, needs.features);
+        const char *before = needs.features != 0 ? ", " : "";
+        for (uint32_t one = 1; one != 0; one <<= 1) {
+            if ((needs.abilities & one) != 0) {
+                sim_text_add(&text, "%s%s", before, ability_name(one));
+                before = ", ";
+            }
+        }
         sim_text_put(&text, ", which this Raft lacks");
     }
     return text.bytes;

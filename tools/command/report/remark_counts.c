@@ -25,7 +25,8 @@ bool remark_kind_of(const char *name, enum sim_remark_kind *kind)
 
 const char *remark_counts_prefix(enum sim_remark_kind kind)
 {
-    return kind == SIM_REMARK_DROPPED || kind == SIM_REMARK_NOT_CHECKED
+    return kind == SIM_REMARK_DROPPED || kind == SIM_REMARK_NOT_CHECKED ||
+                   kind == SIM_REMARK_UNDECIDED
                ? "not checked, because "
                : "";
 }
@@ -266,11 +267,27 @@ uint64_t remark_counts_ended_by_waiver(const struct remark_counts *counts,
 const char *remark_counts_unmet_need(const struct remark_counts *counts)
 {
     for (size_t i = 0; i < counts->count; i++) {
-        if (strcmp(counts->items[i].pointer, OTHER_RAFTS_NEED_POINTER) == 0) {
+        if (counts->items[i].kind == SIM_REMARK_LACKING ||
+            strcmp(counts->items[i].pointer, OTHER_RAFTS_NEED_POINTER) == 0) {
             return counts->items[i].text;
         }
     }
     return NULL;
+}
+
+bool remark_counts_are_undecided(const struct remark_counts *counts,
+                                 uint64_t runs)
+{
+    uint64_t waived = remark_counts_ended_by_waiver(counts, false);
+    for (size_t i = 0; i < counts->count; i++) {
+        const struct remark_count *item = &counts->items[i];
+        if (item->kind == SIM_REMARK_LACKING ||
+            (item->kind == SIM_REMARK_UNDECIDED &&
+             item->seeds + waived >= runs)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 bool remark_is_of_substitute(const char *pointer)
@@ -322,6 +339,7 @@ static void print_caveat(const struct remark_count *item, uint64_t runs,
                 path, item->pointer, count.text, item->first);
     } else if (item->kind == SIM_REMARK_SURVIVED ||
                item->kind == SIM_REMARK_COVERED ||
+               item->kind == SIM_REMARK_LACKING ||
                item->kind == SIM_REMARK_PILED_UP ||
                item->kind == SIM_REMARK_LATE_CAMPAIGN ||
                (item->kind == SIM_REMARK_OPTIONAL && is_in_all)) {

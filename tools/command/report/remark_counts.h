@@ -73,6 +73,16 @@ uint64_t remark_counts_ended_by_waiver(const struct remark_counts *counts,
  * or NULL if there is none. */
 const char *remark_counts_unmet_need(const struct remark_counts *counts);
 
+/* Returns whether the runs cannot pass: one has lacked a feature that the user
+ * has asked for, or none has evaluated some expectation of the user. `runs`
+ * includes those that ended at a waived check, but no others that ended early.
+ */
+bool remark_counts_are_undecided(const struct remark_counts *counts,
+                                 uint64_t runs);
+
+/* Why a command is then undecided. */
+#define REMARK_COUNTS_UNDECIDED "a scenario asks for what was not evaluated"
+
 /* Returns whether a JSON pointer is that of the scenario which runs in the
  * place of the user's. */
 bool remark_is_of_substitute(const char *pointer);

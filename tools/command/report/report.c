@@ -85,7 +85,26 @@ bool report_fails_strict(const struct report *report)
 
 bool report_is_not_tested(const struct report *report)
 {
-    return unmet_needs_any(report->unmet_needs) && !report->is_allowed &&
+    return unmet_needs_any(report->unmet_needs) &&
+           (report->unmet_needs.is_demanded || !report->is_allowed) &&
+           report_exit_code(report) == EXIT_AS_EXPECTED;
+}
+
+static size_t count_remarks(const struct report *report,
+                            enum sim_remark_kind kind)
+{
+    size_t count = 0;
+    for (size_t i = 0; report->remarks != NULL && i < report->remarks->count;
+         i++) {
+        count += report->remarks->items[i].kind == kind;
+    }
+    return count;
+}
+
+bool report_is_undecided(const struct report *report)
+{
+    return (report->unmet_needs.is_demanded ||
+            count_remarks(report, SIM_REMARK_UNDECIDED) > 0) &&
            report_exit_code(report) == EXIT_AS_EXPECTED;
 }
 
@@ -333,17 +352,24 @@ static void print_failure_behind(const struct report *report, FILE *out)
 void report_print_verdict(const struct report *report, FILE *out)
 {
     const struct sim_result *result = &report->outcome->result;
-    if (report->is_allowed) {
-        terminal_print(out, TERMINAL_CAUTION, "ALLOWED");
-        fprintf(out, ": %s is waived by --allow",
-                failure_check_name(&report->failures->items->id));
-        return;
-    }
     if (report_is_not_tested(report)) {
         char *needs = features_describe_needs(report->unmet_needs);
         terminal_print(out, TERMINAL_CAUTION, "NOT TESTED");
         fprintf(out, ": %s", needs);
         free(needs);
+        return;
+    }
+    if (report_is_undecided(report)) {
+        size_t count = count_remarks(report, SIM_REMARK_UNDECIDED);
+        terminal_print(out, TERMINAL_CAUTION, "UNDECIDED");
+        fprintf(out, ": %s could not be checked",
+                sim_count(count, "expectation").text);
+        return;
+    }
+    if (report->is_allowed) {
+        terminal_print(out, TERMINAL_CAUTION, "ALLOWED");
+        fprintf(out, ": %s is waived by --allow",
+                failure_check_name(&report->failures->items->id));
         return;
     }
     if (failure_behind(report) != NULL) {
@@ -482,12 +508,28 @@ static void print_summary(FILE *out, const struct report *report)
     }
 }
 
+static void print_lacking_keys(const struct report *report, FILE *out)
+{
+    fputc('\n', out);
+    for (size_t i = 0; i < report->remarks->count; i++) {
+        const struct sim_remark *remark = &report->remarks->items[i];
+        if (remark->kind == SIM_REMARK_LACKING) {
+            fprintf(out, "  %s: %s\n", remark->pointer, remark->text);
+        }
+    }
+    fputs("  To test the rest of the scenario, remove such keys, or add "
+          "--portable.\n",
+          out);
+}
+
 static void print_not_tested(FILE *out, const struct report *report)
 {
     print_title(out, report);
     terminal_wrap(out, report->scenario->description, 2, terminal_width(out));
     report_print_coverage(report, out);
-    if (report->options->simulation.checks) {
+    if (report->unmet_needs.is_demanded) {
+        print_lacking_keys(report, out);
+    } else if (report->options->simulation.checks) {
         fputs("\n  It ran as with --portable, but only safety was checked. "
               "Nothing was violated.\n",
               out);

@@ -56,7 +56,7 @@ struct report {
     const struct scenario_source *source; /* Its file's text, or NULL. */
     const struct sim_tables *tables;      /* Those of its violation, or NULL. */
     struct timeline *timeline; /* That of a short report that is not quiet. */
-    struct unmet_needs unmet_needs; /* Those of the key "other_rafts". */
+    struct unmet_needs unmet_needs; /* What the Raft lacks for it. */
     bool continues; /* The run is made again, past the check that it failed. */
     const char *continues_at; /* Only at this kind of message, unless NULL. */
     bool strict;              /* --strict: remarks make the run fail. */
@@ -80,6 +80,12 @@ bool report_fails_strict(const struct report *report);
 /* Returns whether the run was safe, but the node lacks what the scenario needs.
  */
 bool report_is_not_tested(const struct report *report);
+
+/* Returns whether nothing fails the run, but it has not evaluated all that the
+ * user has asked for. Its command passes only if another seed makes up for
+ * that.
+ */
+bool report_is_undecided(const struct report *report);
 
 /* Returns one line that names the Raft that runs, to be freed. */
 char *report_implementation(const struct runner_options *options);

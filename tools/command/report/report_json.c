@@ -440,15 +440,18 @@ void report_print_json(const struct report *report, FILE *out)
     const char *verdict = result_json_verdict(result);
     if (report_fails_strict(report)) {
         verdict = "tested_nothing";
-    } else if (report->is_allowed) {
-        verdict = "allowed";
     } else if (report_is_not_tested(report)) {
         verdict = "not_tested";
+    } else if (report_is_undecided(report)) {
+        verdict = "not_evaluated";
+    } else if (report->is_allowed) {
+        verdict = "allowed";
     } else if (report->differs) {
         verdict = "not_repeatable";
     }
     sim_json_put_text(json, "verdict", verdict);
-    bool is_undecided = report->is_single && report_is_not_tested(report);
+    bool is_undecided = report->is_single && (report_is_not_tested(report) ||
+                                              report_is_undecided(report));
     sim_json_put_number(json, "exit_code",
                         is_undecided ? EXIT_UNEXPECTED
                                      : report_exit_code(report));

@@ -6,7 +6,6 @@
 
 #include "sim/base/text.h"
 #include "sim/faults/asks.h"
-#include "sim/node/traits.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/shipped.h"
@@ -15,6 +14,7 @@
 #include "tools/command/load/node.h"
 #include "tools/command/runner/adapt.h"
 #include "tools/command/runner/changes.h"
+#include "tools/command/runner/lacking.h"
 #include "tools/command/runner/settings.h"
 
 static bool is_other(const struct sim_node_type *type)
@@ -49,20 +49,6 @@ bool other_rafts_changes(const char *path, const struct sim_node_type *type)
 
 /* --- needs ---------------------------------------------------------------- */
 
-/* Returns the declared features, and those that the simulated disk provides. */
-static uint32_t features_of(const struct sim_node_type *type)
-{
-    struct sim_traits traits = sim_traits_of(type);
-    uint32_t features = type->features;
-    if (!traits.owns_storage) {
-        features |= SIM_FEATURE_LOST_WRITES | SIM_FEATURE_CORRUPTION;
-    }
-    if (!traits.owns_storage || !traits.refuses_initial_logs) {
-        features |= SIM_FEATURE_INITIAL_LOGS;
-    }
-    return features;
-}
-
 static struct unmet_needs find_unmet(const cJSON *key,
                                      const struct sim_node_type *type)
 {
@@ -72,8 +58,9 @@ static struct unmet_needs find_unmet(const cJSON *key,
         const char *name = sim_feature_name(bit);
         features |= name != NULL && json_list_has(need, name) ? bit : 0;
     }
-    return (struct unmet_needs){features & ~features_of(type),
-                                json_list_has(need, "builtin")};
+    return (struct unmet_needs){.features =
+                                    features & ~features_with_provided(type),
+                                .builtin = json_list_has(need, "builtin")};
 }
 
 struct unmet_needs other_rafts_unmet(const struct input_text *text,

@@ -21,13 +21,16 @@
 
 /* What a scenario needs and a node lacks. */
 struct unmet_needs {
-    uint32_t features; /* A sum of SIM_FEATURE_... */
-    bool builtin;      /* Whether it needs the built-in Raft. */
+    uint32_t features;  /* A sum of SIM_FEATURE_... */
+    bool builtin;       /* Whether it needs the built-in Raft. */
+    uint32_t abilities; /* A sum of ABILITY_... */
+    bool is_demanded; /* They follow from the user's keys, and not from "need".
+                       */
 };
 
 static inline bool unmet_needs_any(struct unmet_needs needs)
 {
-    return needs.features != 0 || needs.builtin;
+    return needs.features != 0 || needs.abilities != 0 || needs.builtin;
 }
 
 /* Returns whether the key changes the file at `path` for nodes of `type`. */

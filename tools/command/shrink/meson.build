@@ -4,6 +4,7 @@ command_sources += files(
   'edits.c',
   'expectations.c',
   'independence.c',
+  'lacking.c',
   'nodes.c',
   'oracle.c',
   'passes.c',

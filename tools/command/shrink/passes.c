@@ -78,6 +78,7 @@ static const struct pass reduce_passes[] = {
 };
 
 static const struct pass polish_passes[] = {
+    {.run = shrink_drop_lacking},
     {.run_with = times_round_gaps, .parameter = 10000, .from = SHRINK_SCRIPT},
     {.run_with = times_round_gaps, .parameter = 1000, .from = SHRINK_SCRIPT},
     {.run_with = times_round_gaps, .parameter = 100, .from = SHRINK_SCRIPT},

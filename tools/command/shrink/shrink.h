@@ -239,6 +239,9 @@ void shrink_polish(struct shrink *shrink);
  * until one is lighter. Returns true if one was. */
 bool variants_try(struct shrink *shrink);
 
+/* Tries removing the keys of all features that the Raft lacks. */
+bool shrink_drop_lacking(struct shrink *shrink);
+
 /* Replaces each "one_of" (a random choice) with the alternative drawn. */
 void shrink_resolve(struct cJSON *scenario);
 

@@ -263,6 +263,7 @@ static void note_unchecked_set(struct test *test,
         const struct remark_count *item = &remarks->items[i];
         if (strncmp(item->pointer, "/expect/", strlen("/expect/")) != 0 ||
             (item->kind != SIM_REMARK_NOT_CHECKED &&
+             item->kind != SIM_REMARK_UNDECIDED &&
              item->kind != SIM_REMARK_NEVER_STRUCK)) {
             continue;
         }

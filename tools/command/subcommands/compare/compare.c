@@ -42,6 +42,9 @@ static enum compare_end end_of(const struct outcome *outcome)
 {
     switch (outcome_type(outcome)) {
     case FAILURE_NONE:
+        if (outcome->is_not_tested) {
+            return COMPARE_LACKS;
+        }
         break;
     case FAILURE_EXPECTATION:
         return outcome->lacks != 0 ? COMPARE_LACKS : COMPARE_UNMET;
@@ -60,9 +63,10 @@ static enum compare_end end_of(const struct outcome *outcome)
 }
 
 /* Counts a run. Those of a cell come in the order of their seeds. */
-static void note(struct compare *compare, size_t index,
+static void note(struct compare *compare, const struct plan_batch *batch,
                  const struct outcome *outcome)
 {
+    size_t index = batch->item;
     struct compare_cell *cell = &compare->cells[index];
     enum compare_end end = end_of(outcome);
     cell->runs[outcome->seed - compare->options.seeds.first] =
@@ -83,6 +87,12 @@ static void note(struct compare *compare, size_t index,
         if (outcome->failure != NULL) {
             failed_run_free(&cell->failure);
             cell->failure = failed_run_copy(outcome->failure);
+        } else if (outcome->is_not_tested) {
+            const char *need = remark_counts_unmet_need(&batch->remarks);
+            failed_run_free(&cell->failure);
+            cell->failure = outcome_summary(outcome);
+            free(cell->failure.problem);
+            cell->failure.problem = sim_strdup(need != NULL ? need : "");
         }
     }
     cell->n_worst += end == cell->worst ? 1 : 0;
@@ -93,8 +103,7 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
 {
     (void)driver;
     for (size_t i = 0; i < batch->n_outcomes; i++) {
-        note(((struct comparer *)self)->compare, batch->item,
-             &batch->outcomes[i]);
+        note(((struct comparer *)self)->compare, batch, &batch->outcomes[i]);
     }
 }
 

@@ -81,7 +81,7 @@ static void add_worst_result(struct sim_text *text,
         sim_text_put(text, "as expected");
         break;
     case COMPARE_LACKS:
-        sim_text_put(text, "lacks ");
+        sim_text_put(text, cell->first.lacks != 0 ? "lacks " : "not tested");
         add_features(text, cell->first.lacks);
         break;
     case COMPARE_UNMET: /* It shows the rule, or else the first unmet key. */

@@ -186,6 +186,10 @@ static enum exit_code run_and_report(struct measure_state *command)
                good;
     }
     enum exit_code code = measure_exit_code(measurement);
+    if (code == EXIT_AS_EXPECTED &&
+        measure_undecided_row(measurement) != NULL) {
+        code = EXIT_UNEXPECTED;
+    }
     return measurement->end == DRIVER_INTERRUPTED ? EXIT_INTERRUPTED
            : !good && code < EXIT_BAD_INPUT       ? EXIT_BAD_INPUT
                                                   : code;

@@ -58,7 +58,8 @@ static const struct help_line estimates[] = {
 
 static const struct help_line exit_status[] = {
     {"0", "Every run was as expected, whatever the figures."},
-    {"1", "A property was violated, an expectation was not met, or a run "
+    {"1", "A property was violated, an expectation was not met or never "
+          "evaluated, the Raft lacks a feature that was asked for, or a run "
           "reached a limit. The figures are printed all the same."},
     {"2", "Wrong usage, a wrong key or value, an invalid scenario, or a file "
           "that cannot be read or written."},

@@ -193,6 +193,7 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
     uint64_t n_seeds = seeds->last - seeds->first + 1;
     uint64_t group_size = (n_seeds - 1) / MAX_GROUPS + 1;
     (void)driver;
+    remark_counts_join(&row->remarks, &batch->remarks, 0);
     for (size_t i = 0; i < batch->n_outcomes; i++) {
         const struct outcome *outcome = &batch->outcomes[i];
         const struct sample_origin origin = {
@@ -264,6 +265,17 @@ enum exit_code measure_exit_code(const struct measurement *measurement)
     return worst;
 }
 
+const struct row *measure_undecided_row(const struct measurement *measurement)
+{
+    for (size_t i = 0; i < measurement->n_rows; i++) {
+        const struct row *row = &measurement->rows[i];
+        if (remark_counts_are_undecided(&row->remarks, row->n_runs)) {
+            return row;
+        }
+    }
+    return NULL;
+}
+
 void measure_clear(struct measurement *measurement)
 {
     for (size_t i = 0; i < measurement->n_rows; i++) {
@@ -275,6 +287,7 @@ void measure_clear(struct measurement *measurement)
             failed_run_free(&row->failures[k].first);
         }
         free(row->failures);
+        remark_counts_clear(&row->remarks);
         free(row->text);
         strvec_free(&row->request.set);
     }

@@ -47,6 +47,7 @@ struct row {
     uint64_t n_runs, n_failed;  /* Counts of all runs, and the failed. */
     uint64_t n_unrecovered; /* Runs with a fault that they never got over. */
     uint32_t lacks;         /* SIM_FEATURE_... bits that its node is missing. */
+    struct remark_counts remarks; /* What its runs have not tested. */
     struct sample_set sample_sets[QUANTITY_COUNT];
     struct summary summaries[QUANTITY_COUNT];
     struct estimate baseline[QUANTITY_COUNT][STATISTIC_COUNT];
@@ -90,6 +91,10 @@ void measure_run(struct measurement *measurement);
 
 /* Returns the worst exit code of all runs. */
 enum exit_code measure_exit_code(const struct measurement *measurement);
+
+/* Returns the first row that has not evaluated what the user has asked for, or
+ * NULL. */
+const struct row *measure_undecided_row(const struct measurement *measurement);
 
 void measure_clear(struct measurement *measurement);
 

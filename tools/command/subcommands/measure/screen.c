@@ -256,14 +256,22 @@ static void print_ending(const struct measurement *measurement, FILE *out)
                                                               : "GIVEN UP");
         fputs(": these are the runs so far\n", out);
     }
+    const struct row *undecided = measure_undecided_row(measurement);
     if (failed > 0) {
         terminal_print(out, TERMINAL_BAD, "FAILED");
-        fputs(": ", out);
+        fprintf(out, ": %" PRIu64 " of %s failed", failed,
+                sim_count(runs, "run").text);
+    } else if (undecided != NULL) {
+        remark_counts_print_caveats(&undecided->remarks, undecided->n_runs,
+                                    measurement->path, out);
+        terminal_print(out, TERMINAL_CAUTION, "UNDECIDED");
+        fputs(": " REMARK_COUNTS_UNDECIDED, out);
+    } else {
+        fprintf(out, "%" PRIu64 " of %s as expected", runs,
+                sim_count(runs, "run").text);
     }
     char *implementations = measure_implementations(measurement);
-    fprintf(out, "%" PRIu64 " of %s %s (%s)\n", failed > 0 ? failed : runs,
-            sim_count(runs, "run").text, failed > 0 ? "failed" : "as expected",
-            implementations);
+    fprintf(out, " (%s)\n", implementations);
     free(implementations);
 }
 

@@ -233,7 +233,11 @@ static enum exit_code run_file(struct run *run, const char *const *files, int i)
         struct file_work work = {{.run = run_file_work}, run, scenario};
         run_set_current(run, files[i], &text,
                         seed != NULL ? *seed : scenario->seed);
+        struct demands demands =
+            demands_of(files[i], &source.written, &request.set);
+        run->demands = &demands;
         run_isolated(run, &work.base, &code);
+        demands_clear(&demands);
     }
     sim_scenario_free(scenario);
     sim_remarks_clear(&changes);
@@ -262,6 +266,9 @@ static void add_junit_case(struct junit_suite *suite, const struct run *run,
         char *needs = features_describe_needs(run->state->unmet_needs);
         sim_text_put(&one.message, needs);
         free(needs);
+    } else if (run->state->is_undecided) {
+        sim_text_put(&one.message, "an expectation could not be checked");
+        sim_text_put(&one.text, run->state->limits);
     } else if (!run->runner.simulation.checks) {
         sim_text_put(&one.text, REPORT_NO_CHECKS);
     } else if (run->state->limits[0] != '\0') {
@@ -289,10 +296,13 @@ static enum exit_code run_files(struct run *run, const char *const *files,
     enum exit_code code = EXIT_AS_EXPECTED;
     struct junit_suite suite = {.name = "run"};
     int good = 0;
+    bool is_undecided = false;
     for (int i = 0;
          i < count && !run->state->io_failed && code != EXIT_INTERRUPTED; i++) {
         run->state->unmet_needs = (struct unmet_needs){0};
+        run->state->is_undecided = false;
         enum exit_code one = run_file(run, files, i);
+        is_undecided = is_undecided || run->state->is_undecided;
         if (program_is_refused(run->runner.simulation.node_type)) {
             add_junit_case(&suite, run, files[i], EXIT_BAD_INPUT);
             write_junit(run, &suite);
@@ -302,9 +312,11 @@ static enum exit_code run_files(struct run *run, const char *const *files,
         good += one == EXIT_AS_EXPECTED ? 1 : 0;
         add_junit_case(&suite, run, files[i], one);
     }
-    if (run->state->n_not_tested == (uint64_t)count) {
+    bool is_untested = run->state->n_not_tested == (uint64_t)count;
+    if (is_untested || is_undecided) {
         struct junit_case one = {.name = "verdict", .failure = "undecided"};
-        sim_text_put(&one.message, "No scenario could be tested.");
+        sim_text_put(&one.message, is_untested ? "No scenario could be tested."
+                                               : REMARK_COUNTS_UNDECIDED);
         junit_add(&suite, one);
     }
     if (!write_junit(run, &suite) && code < EXIT_BAD_INPUT) {
@@ -319,7 +331,7 @@ static enum exit_code run_files(struct run *run, const char *const *files,
         run_print_origins(run);
         run_print_counts(run, 1, 1, "scenario");
     }
-    return run_decide(run, (uint64_t)count, code);
+    return run_decide(run, (uint64_t)count, is_undecided, code);
 }
 
 static struct run_mode mode_of(const struct run *run)

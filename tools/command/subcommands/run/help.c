@@ -120,8 +120,10 @@ static const struct help_line json[] = {
     {"headline", "beside contract, if that describes a defect of the Raft"},
     {"diagnosis", "the stack of a crash or a hang, and what the nodes printed "
                   "last, as for 'raftsim explain'"},
-    {"expectations", "each with a pointer into the scenario, a title, a text "
-                     "and a result, which is met, missed or not_checked"},
+    {"expectations",
+     "each with a pointer into the scenario, a title, a text "
+     "and a result, which is met, missed or not_checked; if one "
+     "that you have stated is not checked, verdict is not_evaluated"},
     {"remarks", "each with a permanent id, a pointer into the scenario and a "
                 "text; if --strict fails a single run for them, verdict is "
                 "tested_nothing"},

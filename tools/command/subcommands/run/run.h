@@ -12,6 +12,7 @@
 #include "tools/command/report/failure_list.h"
 #include "tools/command/report/remark_counts.h"
 #include "tools/command/report/report.h"
+#include "tools/command/runner/demands.h"
 #include "tools/command/runner/guide.h"
 #include "tools/command/runner/request.h"
 #include "tools/command/runner/source.h"
@@ -26,6 +27,8 @@ struct run_state {
     char draws[DRAWS_SIZE]; /* Seeds that chose its settings: "17,4", or "". */
     uint64_t n_done, n_passed; /* Counts of the earlier runs. */
     uint64_t n_not_tested;     /* Those of `n_passed` that had unmet needs. */
+    uint64_t n_unchecked; /* Those with an undecided expectation instead. */
+    bool is_undecided;    /* Whether report_is_undecided() for the last run. */
     struct unmet_needs unmet_needs; /* Those of the last such run. */
     char limits[4096]; /* For JUnit, what the last run has left unchecked. */
     bool io_failed;    /* Whether some output could not be written. */
@@ -78,6 +81,7 @@ struct run {
     struct remark_counts *remarks; /* Scenario's untested parts, or NULL. */
     /* What was dropped from the current scenario, or changed in it. */
     const struct sim_remarks *changes;
+    const struct demands *demands;        /* Those of the current scenario. */
     const struct scenario_source *source; /* NULL with many seeds. */
     bool is_single;                /* Whether the command makes only one run. */
     struct duplicates duplicates;  /* Counts of equal failures. */
@@ -109,6 +113,20 @@ enum exit_code run_scenario(struct run *run, const char *path,
                             const struct input_text *text,
                             const struct sim_scenario *scenario, uint64_t seed);
 
+/* --- run_demands.c -------------------------------------------------------- */
+
+/* Remarks on each key of the user whose feature the Raft lacks. Returns what it
+ * lacks, unless --portable excuses that. */
+struct unmet_needs run_remark_lacking(const struct run *run,
+                                      const struct sim_scenario *scenario,
+                                      struct sim_remarks *remarks);
+
+/* Remarks on each of the run's `expectations` that the user has stated, and
+ * that was not checked although no unexpected failure has ended the run. */
+void run_remark_undecided(const struct run *run, const struct report *report,
+                          const struct sim_expectations *expectations,
+                          struct sim_remarks *remarks);
+
 /* --- run_print.c ---------------------------------------------------------- */
 
 /* Prints the report of a run, with the commands that repeat it, and counts it
@@ -134,9 +152,10 @@ void run_print_counts(const struct run *run, uint64_t n_passed, uint64_t n_done,
                       const char *noun);
 
 /* Returns the exit code of `n_done` runs whose highest is `code`. If none of
- * them has tested its scenario, it says that the result is undecided. */
+ * them has tested its scenario, or if some scenario `is_undecided`, it says
+ * that the result is undecided. */
 enum exit_code run_decide(const struct run *run, uint64_t n_done,
-                          enum exit_code code);
+                          bool is_undecided, enum exit_code code);
 
 /* --- run_isolated.c ------------------------------------------------------- */
 

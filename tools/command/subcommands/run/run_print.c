@@ -126,7 +126,8 @@ static void print_report(struct run *run, const struct report *report,
     switch (run->mode.output) {
     case RUN_PRINT_SCREEN:
     case RUN_PRINT_DETAILS:
-        if (good && run->request.quiet && !report->is_allowed) {
+        if (good && run->request.quiet &&
+            (!report->is_allowed || report_is_not_tested(report))) {
             print_doubt(report);
             return;
         }
@@ -195,7 +196,10 @@ void run_print_report(struct run *run, struct report *report, bool surplus)
     if (report_is_not_tested(report)) {
         run->state->n_not_tested++;
         run->state->unmet_needs = report->unmet_needs;
+    } else if (report_is_undecided(report)) {
+        run->state->n_unchecked++;
     }
+    run->state->is_undecided = report_is_undecided(report);
     if (report_exit_code(report) != EXIT_AS_EXPECTED) {
         char problem[REPORT_PROBLEM_SIZE];
         report_problem(report, problem);
@@ -236,28 +240,36 @@ void run_print_counts(const struct run *run, uint64_t n_passed, uint64_t n_done,
         putchar('\n');
     }
     uint64_t n_not_tested = run->state->n_not_tested;
-    printf("%" PRIu64 " of %s as expected", n_passed - n_not_tested,
-           sim_count(n_done, noun).text);
+    uint64_t n_unchecked = run->state->n_unchecked;
+    printf("%" PRIu64 " of %s as expected",
+           n_passed - n_not_tested - n_unchecked, sim_count(n_done, noun).text);
     if (n_not_tested > 0) {
         printf(", %" PRIu64 " %s what this Raft lacks", n_not_tested,
                n_not_tested == 1 ? "needs" : "need");
     }
-    if (n_not_tested > 0 && n_passed < n_done) {
+    if (n_unchecked > 0) {
+        printf(", %" PRIu64 " with an unchecked expectation", n_unchecked);
+    }
+    if (n_not_tested + n_unchecked > 0 && n_passed < n_done) {
         printf(", %" PRIu64 " failed", n_done - n_passed);
     }
     report_end_verdict(&run->runner, stdout);
 }
 
 enum exit_code run_decide(const struct run *run, uint64_t n_done,
-                          enum exit_code code)
+                          bool is_undecided, enum exit_code code)
 {
     assert(run->state->n_not_tested <= n_done);
-    if (code != EXIT_AS_EXPECTED || run->state->n_not_tested < n_done) {
+    bool is_untested = run->state->n_not_tested == n_done;
+    if (code != EXIT_AS_EXPECTED || (!is_untested && !is_undecided)) {
         return code;
     }
-    if (run->mode.prints_totals) {
+    /* The report of a single run has ended with the same verdict. */
+    bool is_said = !is_untested && run->is_single && !run->request.quiet;
+    if (run->mode.prints_totals && !is_said) {
         terminal_print(stdout, TERMINAL_CAUTION, "UNDECIDED");
-        fputs(": no scenario could be tested", stdout);
+        printf(": %s", is_untested ? "no scenario could be tested"
+                                   : REMARK_COUNTS_UNDECIDED);
         report_end_verdict(&run->runner, stdout);
     }
     return EXIT_UNEXPECTED;

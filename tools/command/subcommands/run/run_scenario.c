@@ -99,7 +99,7 @@ static void add_changes(const struct sim_remarks *changes,
         const struct sim_remark *change = &changes->items[i];
         sim_remarks_add(remarks, change->kind, change->pointer, "%s",
                         change->text);
-        if (expectations != NULL && is_dropped_expectation(change)) {
+        if (is_dropped_expectation(change)) {
             add_dropped(change, expectations);
         }
     }
@@ -198,8 +198,8 @@ static bool make_run(struct run *run, struct one_run *one)
     struct report *report = &one->report;
     struct runner_options options = one->options;
     options.remarks = &one->remarks;
-    options.expectations =
-        report->expectations != NULL ? &one->expectations : NULL;
+    bool lists = report->expectations != NULL || run->demands->asked != NULL;
+    options.expectations = lists ? &one->expectations : NULL;
     options.samples = report->samples != NULL ? &one->samples : NULL;
     if (run->mode.output == RUN_PRINT_SCREEN && !run->request.quiet) {
         report->timeline = timeline_new(report->scenario->nodes);
@@ -225,7 +225,6 @@ static bool make_run(struct run *run, struct one_run *one)
         report->difference = &one->difference;
     }
     crash_record_own()->is_diagnosing = true;
-    add_changes(run->changes, &one->remarks, options.expectations);
     if (one->outcome.trace_error != 0) {
         run_print_write_error(run, run->request.trace,
                               one->outcome.trace_error);
@@ -305,16 +304,50 @@ static struct sim_continuation failure_to_survive(const struct run *run,
     return failure;
 }
 
+/* A Raft cannot be blamed for the expectations and the steps that it has missed
+ * without a feature. Its violations and broken rules still count. */
+static void excuse_misses(struct runner_outcome *outcome)
+{
+    struct sim_result *result = &outcome->result;
+    if (result->verdict == SIM_VERDICT_UNEXPECTED && !result->violated &&
+        result->rule == NULL) {
+        result->verdict = SIM_VERDICT_AS_EXPECTED;
+        result->n_unmet = 0;
+        outcome->failures = (struct sim_failures){.n_rules = 0};
+    }
+}
+
+/* Remarks on what the run has not evaluated of the scenario as it was written.
+ */
+static void remark_omissions(const struct run *run, struct one_run *one,
+                             const struct input_text *text)
+{
+    struct report *report = &one->report;
+    struct unmet_needs *needs = &report->unmet_needs;
+    *needs = other_rafts_unmet(text, one->options.simulation.node_type);
+    remark_unmet_needs(*needs, &one->remarks);
+    bool is_as_written = !unmet_needs_any(*needs) &&
+                         sim_remarks_find(run->changes, "/" OTHER_RAFTS_KEY
+                                                        "/otherwise") == NULL;
+    if (is_as_written) {
+        *needs = run_remark_lacking(run, report->scenario, &one->remarks);
+    }
+    if (needs->is_demanded) {
+        excuse_misses(&one->outcome);
+    } else if (is_as_written) {
+        run_remark_undecided(run, report, &one->expectations, &one->remarks);
+    }
+}
+
 /* Completes the remarks of the run, and adds it to those of its scenario. */
 static void judge_run(struct run *run, struct one_run *one,
                       const struct input_text *text)
 {
     struct report *report = &one->report;
+    remark_omissions(run, one, text);
+    add_changes(run->changes, &one->remarks, &one->expectations);
     regression_remark(report->scenario, &one->options, &one->outcome.result,
                       &one->remarks);
-    report->unmet_needs =
-        other_rafts_unmet(text, one->options.simulation.node_type);
-    remark_unmet_needs(report->unmet_needs, &one->remarks);
     apply_waivers(run, one);
     if (report->is_allowed) {
         remark_waivers(one);

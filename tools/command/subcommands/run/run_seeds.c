@@ -26,6 +26,7 @@ struct scenario_file {
     uint64_t seed;                    /* The seed for which it was read. */
     struct remark_counts remarks;     /* Its parts that tested nothing. */
     struct sim_remarks changes;       /* What it has lost for this Raft. */
+    struct demands demands;           /* What the user has asked for. */
     struct guide *guide; /* Coverage-guided search (--guided), or NULL. */
 };
 
@@ -64,7 +65,16 @@ static bool read_file(struct seed_loop *loop, int i, uint64_t seed)
         run_request_single(&loop->run->request, seed, false);
     size_t size = 0;
     request.changes = &loop->files[i].changes;
-    char *bytes = run_request_read(&request, loop->files[i].path, &size);
+    const char *path = loop->files[i].path;
+    char *bytes = input_read(path, &size);
+    if (bytes == NULL) {
+        return false;
+    }
+    if (loop->files[i].text.bytes == NULL) {
+        loop->files[i].demands =
+            demands_of(path, &(struct input_text){bytes, size}, &request.set);
+    }
+    bytes = run_request_edit(&request, path, bytes, &size);
     if (bytes == NULL) {
         return false;
     }
@@ -143,6 +153,7 @@ static enum exit_code run_one(struct seed_loop *loop, int i, uint64_t seed)
         run_open_trace(run)) {
         run->remarks = &loop->files[i].remarks;
         run->changes = &loop->files[i].changes;
+        run->demands = &loop->files[i].demands;
         if (seed == loop->seeds.first) {
             run_add_origin(run, loop->files[i].path, scenario);
         }
@@ -214,6 +225,17 @@ static uint64_t print_untested(const struct seed_loop *loop, FILE *out)
     return idle;
 }
 
+static bool has_undecided_file(const struct seed_loop *loop)
+{
+    for (int i = 0; i < loop->n_files; i++) {
+        if (remark_counts_are_undecided(&loop->files[i].remarks,
+                                        count_runs(loop, i))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Prints how many runs passed, and the commands for the first failure. */
 static void print_total(const struct seed_loop *loop)
 {
@@ -268,7 +290,8 @@ static enum exit_code print_end(const struct seed_loop *loop,
     }
     if (!idle) {
         return run->state->n_done > 0
-                   ? run_decide(run, run->state->n_done, code)
+                   ? run_decide(run, run->state->n_done,
+                                has_undecided_file(loop), code)
                    : code;
     }
     fputs("FAILED: " REPORT_TESTED_NOTHING " (--strict)", out);
@@ -307,7 +330,7 @@ static void print_end_by_death(const struct run *run)
     fprintf(out,
             "%" PRIu64 " of %s as expected; later seeds were "
             "not run, which 'raftsim sweep' does",
-            state->n_passed - state->n_not_tested,
+            state->n_passed - state->n_not_tested - state->n_unchecked,
             sim_count(state->n_done + 1, "run").text);
     report_end_verdict(&run->runner, out);
     if (run->mode.prints_totals && run->failures->count > 1) {
@@ -345,6 +368,7 @@ enum exit_code run_seeds(struct run *run, const char *const *files, int count)
         free((char *)loop.files[i].text.bytes);
         remark_counts_clear(&loop.files[i].remarks);
         sim_remarks_clear(&loop.files[i].changes);
+        demands_clear(&loop.files[i].demands);
         free(loop.files[i].guide);
     }
     free(loop.files);

@@ -101,7 +101,8 @@ static const struct help_line exit_status[] = {
     {"0", "Every run met the scenarios' expectations, and no failure in the "
           "corpus still fails."},
     {"1", "A run failed, or was stopped by --max-steps or --max-virtual-time, "
-          "or old causes ended all runs; "
+          "or old causes ended all runs, or a feature or an expectation that "
+          "was asked for was not evaluated; "
           "with --strict, also: a part of a scenario tested nothing."},
     {"2", "Wrong usage, a file that cannot be read or written, a scenario that "
           "is invalid or changed during the sweep, a file in the corpus that "

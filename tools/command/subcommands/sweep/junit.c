@@ -130,6 +130,9 @@ char *sweep_report_junit(const struct sweep_report *report, bool strict,
                 ranges_size(&scenario->seeds_run)) {
             sim_text_put(&one.message, "each run ended at a known cause");
         }
+        if (one.message.size == 0 && sweep_scenario_is_undecided(report, i)) {
+            sim_text_put(&one.message, "no seed has evaluated an expectation");
+        }
         junit_add(&suites[1], one);
     }
     free(topics.items);
@@ -144,7 +147,7 @@ char *sweep_report_junit(const struct sweep_report *report, bool strict,
         junit_add(&suites[1], one);
     } else if (report->decision.result == DECISION_UNDECIDED) {
         struct junit_case one = {.name = "verdict", .failure = "undecided"};
-        const char *doubt = decision_doubt(&report->decision);
+        const char *doubt = sweep_doubt(report);
         sim_text_put(&one.message,
                      doubt != NULL ? doubt : "The sweep was cut short.");
         junit_add(&suites[1], one);

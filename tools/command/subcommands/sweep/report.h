@@ -154,6 +154,14 @@ void sweep_decide(struct sweep_report *report, const struct baseline *baseline,
 /* Prints the last line, and above it why the sweep is undecided. */
 void sweep_print_verdict(const struct sweep_report *report, FILE *out);
 
+/* Returns whether what the user has asked of this scenario was not evaluated.
+ */
+bool sweep_scenario_is_undecided(const struct sweep_report *report,
+                                 uint32_t number);
+
+/* Returns the sentences on why the sweep cannot pass, or NULL. */
+const char *sweep_doubt(const struct sweep_report *report);
+
 /* --- with a baseline or another build (known.c) --------------------------- */
 
 bool sweep_has_reference(const struct sweep_report *report);

@@ -77,7 +77,8 @@ static void print_scenario(const struct sweep_report *report, uint32_t number,
                 runs - failed, runs,
                 is_tested ? "as expected" : "safe, but NOT TESTED", seeds);
     }
-    if (is_tested && scenario->n_failures == 0 && runs >= MIN_RUNS_FOR_BOUND &&
+    if (is_tested && !sweep_scenario_is_undecided(report, number) &&
+        scenario->n_failures == 0 && runs >= MIN_RUNS_FOR_BOUND &&
         !report->guided && report->findings.count == 0 &&
         remark_counts_allowed(&scenario->remarks) == 0) {
         fprintf(out,

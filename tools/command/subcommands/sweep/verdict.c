@@ -59,19 +59,57 @@ bool sweep_lacks_whole_run(const struct sweep_report *report)
            sweep_report_runs(report);
 }
 
+bool sweep_scenario_is_undecided(const struct sweep_report *report,
+                                 uint32_t number)
+{
+    const struct sweep_scenario *scenario = &report->scenarios[number];
+    struct topic_list topics = sweep_topic_list(report);
+    uint64_t runs = ranges_size(&scenario->seeds_run);
+    uint64_t ended = findings_known_runs(&report->findings, &topics, number);
+    free(topics.items);
+    /* A seed of another shard may evaluate an expectation. */
+    return remark_counts_are_undecided(
+        &scenario->remarks,
+        report->shards.count > 1 ? UINT64_MAX : runs - sim_min(ended, runs));
+}
+
+static bool has_undecided_scenario(const struct sweep_report *report)
+{
+    for (uint32_t i = 0; i < report->n_scenarios; i++) {
+        if (sweep_scenario_is_undecided(report, i)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const char *sweep_doubt(const struct sweep_report *report)
+{
+    const char *doubt = decision_doubt(&report->decision);
+    return doubt == NULL && has_undecided_scenario(report)
+               ? "A scenario asks for a feature that this Raft lacks, or has "
+                 "an "
+                 "expectation that no seed has evaluated."
+               : doubt;
+}
+
 void sweep_decide(struct sweep_report *report, const struct baseline *baseline,
                   bool strict, bool is_incomplete)
 {
-    const struct criteria criteria = {.baseline = baseline,
-                                      .runs = account_of(report),
-                                      .is_sweep = true,
-                                      .error_code = report->error_code,
-                                      .is_shard = report->shards.count > 1,
-                                      .is_incomplete = is_incomplete,
-                                      .other_code =
-                                          code_of_listed(report, strict)};
+    struct criteria criteria = {.baseline = baseline,
+                                .runs = account_of(report),
+                                .is_sweep = true,
+                                .error_code = report->error_code,
+                                .is_shard = report->shards.count > 1,
+                                .is_incomplete = is_incomplete,
+                                .other_code = code_of_listed(report, strict)};
     struct topic_list topics = sweep_topic_list(report);
     report->decision = decision_make(&report->findings, &topics, &criteria);
+    /* Only a decision tells which runs have ended at a known cause. */
+    if (has_undecided_scenario(report)) {
+        criteria.is_incomplete = true;
+        report->decision = decision_make(&report->findings, &topics, &criteria);
+    }
     findings_sort(&report->findings);
     free(topics.items);
 }
@@ -84,9 +122,8 @@ void sweep_print_verdict(const struct sweep_report *report, FILE *out)
     uint64_t runs = sweep_report_runs(report);
     uint64_t failed =
         sim_max(sweep_report_failed(report), decision->failed_runs);
-    if (decision->result == DECISION_UNDECIDED &&
-        decision_doubt(decision) != NULL) {
-        terminal_wrap(out, decision_doubt(decision), 0, terminal_width(out));
+    if (decision->result == DECISION_UNDECIDED && sweep_doubt(report) != NULL) {
+        terminal_wrap(out, sweep_doubt(report), 0, terminal_width(out));
     }
 
     terminal_print(out, label.style, label.word);

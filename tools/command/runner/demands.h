@@ -1,0 +1,31 @@
+/* What the user has asked of a run: the keys that a scenario's file states, and
+ * those of --set. A command does not pass unless these were evaluated.
+ *
+ * Defaults and what raftsim adds are no demands. Neither are the keys of a file
+ * that raftsim has written: a shipped or a shrunk scenario. */
+#ifndef TOOLS_RUNNER_DEMANDS_H
+#define TOOLS_RUNNER_DEMANDS_H
+
+#include <cjson/cJSON.h>
+#include <stdbool.h>
+
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/strvec.h"
+
+/* All zero demands nothing. */
+struct demands {
+    cJSON *asked; /* The scenario with the user's settings. */
+    cJSON *given; /* The scenario without them, if raftsim has written it. */
+};
+
+/* Returns the demands of the file at `path`, which has the text `written`. An
+ * invalid scenario has none. */
+struct demands demands_of(const char *path, const struct input_text *written,
+                          const struct strvec *settings);
+
+/* Returns whether the user has stated the value at this JSON pointer. */
+bool demands_have(const struct demands *demands, const char *pointer);
+
+void demands_clear(struct demands *demands);
+
+#endif
