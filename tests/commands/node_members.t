@@ -4,7 +4,7 @@ The Python kit and the native glue pass on changes of the members and transfers.
   $ export XDG_CACHE_HOME=$PWD/.cache
   $ cp ../tests/python/changing.py .
   $ script() { # EXPECTATIONS STEPS
-  >   echo '{"description": "A test.", "nodes": 5, "members": [1, 2, 3, {"node": 5, "as": "learner"}], "duration": "1500ms",
+  >   echo '{"description": "A test.", "nodes": 5, "members": [1, 2, 3], "duration": "1500ms",
   >     "faults": [{"at": "0s", "expire_timer": 1}, '"$2"'], "expect": {"keeps_rules": true, '"$1"'},
   >     "workload": {"clients": 1, "rate": "10/s", "sessions": false, "operations": {"set": 1}}}'
   > }
@@ -23,6 +23,9 @@ The Python kit and the native glue pass on changes of the members and transfers.
 
   $ outcome all.json --node changing.py
   "verdict":"as_expected"
+  $ raftsim run all.json --node changing.py --set 'members.3={node: 5, as: learner}' | pick -o '^NOT TESTED[^,]*'
+  NOT TESTED: the scenario needs learners
+  [1]
 
 ## Two changes at once fail (all)
 

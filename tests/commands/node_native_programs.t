@@ -237,12 +237,13 @@ The server is not blamed if a program has stopped asking, or if its output waits
 
   $ for kind in "first|$success" "history|$history"; do
   >   alone "$(program "${kind%|*}" '' "${kind#*|}")"; refusing tired
-  >   run calm.json --set expect.progress_within=4s | unwrap | pick -o 'holds +Progress|did not check that it makes progress|AS EXPECTED|FAILED'
+  >   run calm.json --set expect.progress_within=4s | unwrap | pick -o 'holds +Progress|did not check that it makes progress|UNDECIDED|FAILED'
   > done
   did not check that it makes progress
-  AS EXPECTED
+  UNDECIDED
   did not check that it makes progress
-  AS EXPECTED
+  UNDECIDED
+  [1]
 
 ## A program that crashes or hangs does not accuse the server (all)
 

@@ -30,7 +30,7 @@ If raftsim is the storage, the checksums are its own.
   $ for storage in files raftsim; do
   >   raftsim run s.json --node "$complete $storage" | pick -o '^/[a-z_/]*|^(NOT TESTED|AS EXPECTED)' | xargs
   > done
-  /initial /disk/fsync_lies NOT TESTED
+  /disk/fsync_lies /initial NOT TESTED
   AS EXPECTED
 
 ## A setting wins over the limits of a program, and over what --portable changes (all)
