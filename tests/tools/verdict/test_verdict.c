@@ -14,6 +14,7 @@
 #include "tools/command/jobs/shards.h"
 #include "tools/command/verdict/pairs.h"
 #include "tools/command/verdict/reasons.h"
+#include "tools/command/verdict/stage.h"
 #include "tools/command/verdict/verdict.h"
 
 static struct planned_test test, other_test;
@@ -138,6 +139,26 @@ Test(verdict, a_deviation_passes_only_if_it_is_waived_and_followed_up)
     verdict->findings.items[0].follow_up.is_over = false;
     expect_undecided(TEST_FOLLOW_UP_UNFINISHED);
     cr_expect_eq(test_why_undecided(read_back()), TEST_FOLLOW_UP_UNFINISHED);
+}
+
+/* With another build, each place of a broken rule is a finding of its own. */
+Test(verdict, the_follow_up_of_a_rule_counts_for_all_of_its_findings)
+{
+    struct test one = {.end = DRIVER_DONE};
+    struct findings *findings = &one.verdict.findings;
+    for (unsigned i = 0; i < 2; i++) {
+        struct finding finding = deviation("churn", "churn");
+        identity_set(&finding.identity, IDENTITY_FUNCTION, i == 0 ? "f" : "g");
+        findings_add(findings, finding);
+    }
+    const struct failed_run run = {.id = findings->items[0].id,
+                                   .rule_violations = {{.rule = "one_vote"}},
+                                   .n_rule_violations = 1};
+    test_note_broken_rule(&one, &(struct test_source){.name = "churn"}, &run);
+    cr_assert_eq(findings->count, 2);
+    cr_expect(test_awaits_follow_up(&findings->items[0]));
+    cr_expect(test_awaits_follow_up(&findings->items[1]));
+    test_clear(&one);
 }
 
 /* A run may break a second rule behind the first, and only its own shard knows

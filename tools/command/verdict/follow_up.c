@@ -108,16 +108,6 @@ static bool awaits_attacks(const struct test_broken_rule *broken)
     return !broken->has_harmed && broken->n_attacked < broken->n_origins;
 }
 
-/* Sets each finding's `follow_up.is_over`: whether no attack is left. */
-static void mark_findings(struct test *test)
-{
-    for (size_t i = 0; i < test->n_broken_rules; i++) {
-        const struct test_broken_rule *broken = &test->broken_rules[i];
-        test_finding_of_rule(test, broken->name)->follow_up.is_over =
-            !awaits_attacks(broken);
-    }
-}
-
 bool test_has_attacks(const struct test *test)
 {
     for (size_t i = 0; i < test->n_broken_rules; i++) {
@@ -137,6 +127,18 @@ static const struct test_broken_rule *find_broken_rule(const struct test *test,
         }
     }
     return NULL;
+}
+
+/* Sets each finding's `follow_up.is_over`: whether no attack is left. With a
+ * reference, one rule can have several findings. */
+static void mark_findings(struct test *test)
+{
+    for (size_t i = 0; i < test->verdict.findings.count; i++) {
+        struct finding *finding = &test->verdict.findings.items[i];
+        const struct test_broken_rule *broken =
+            find_broken_rule(test, finding->id.rule);
+        finding->follow_up.is_over = broken == NULL || !awaits_attacks(broken);
+    }
 }
 
 bool test_awaits_first_attacks(const struct test *test, const char *rule)

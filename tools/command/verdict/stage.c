@@ -111,15 +111,13 @@ static struct finding finding_of(const struct test *test,
     return finding;
 }
 
-/* Returns whether a broken rule is a finding. Nearly every attack breaks its
- * rule again, and a run that has ended in a failure cannot be attacked. */
-static bool counts_rule(const struct test *test,
-                        const struct test_source *source,
-                        const struct failed_run *run)
+/* Nearly every attack breaks its rule again, which is no further finding. */
+static bool repeats_rule(const struct test *test,
+                         const struct test_source *source,
+                         const struct failed_run *run)
 {
-    return test_topics[source->topic].kind != TOPIC_FOLLOW_UP &&
-           (!run->is_behind_end || test->verdict.rules ||
-            reference_is_given(&test->reference));
+    return test_topics[source->topic].kind == TOPIC_FOLLOW_UP &&
+           test_finding_of_rule(test, run->id.rule) != NULL;
 }
 
 /* Adds the finding, and returns whether it says nothing new. */
@@ -158,14 +156,16 @@ static bool take_failures(struct test *test, const struct test_source *source,
     for (size_t i = 0; (run = outcome_failure_at(outcome, i)) != NULL; i++) {
         bool is_rule = run->id.rule[0] != '\0';
         if ((failing != NULL && outcome_may_follow(failing, run)) ||
-            (is_rule && !counts_rule(test, source, run))) {
+            (is_rule && repeats_rule(test, source, run))) {
             continue;
         }
         struct finding finding = finding_of(test, source, run, faults);
         failing = finding.fails && !keeps_all ? run : failing;
         bool is_old_news = take_finding(test, finding);
         is_repeat |= is_old_news && run == outcome->failure && !is_rule;
-        if (is_rule && !run->is_behind_end) {
+        /* Neither an attack nor a run that a failure has ended is attacked. */
+        if (is_rule && !run->is_behind_end &&
+            test_topics[source->topic].kind != TOPIC_FOLLOW_UP) {
             test_note_broken_rule(test, source, run);
         }
     }
