@@ -98,7 +98,7 @@ does it again.
 
   $ sixty 30 '[ -f once ] && pass || { : >once; die TERM; }'
   good.json: 60 of 60 seeds as expected (1 to 60)
-  $ sweep good.json --seeds 1..60 --json undisturbed >/dev/null; cmp r undisturbed
+  $ sweep good.json --seeds 1..60 --command raftsim --json undisturbed >/dev/null; cmp r undisturbed
   $ sixty 30 'die TERM' | pick 'seed 30:'
   good.json, seed 30: killed by SIGTERM
   [3]

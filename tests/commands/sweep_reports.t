@@ -6,7 +6,7 @@ The reports of a sweep: JSON, JUnit's XML, and what GitHub is told.
 
   $ json() { sweep "$@" --json - | sed -E 's/[0-9a-f]{16}/H/g; s/("raftsim":")[^"]*/\1V/'; }
   $ json good.json --seeds 1..60
-  {"format":"raftsim sweep","version":1,"raftsim":"V","seeds":[["1","60"]],"by_time":false,"shards":{"of":1,"present":[1]},"limits":{},"node":"builtin","complete":true,"runs":60,"failed":0,"scenarios":[{"path":"good.json","hash":"H","runs":60,"failed":0,"done":[["1","60"]],"failures":[],"batches":[["1","H"],["26","H"]],"remarks":[]}],"verdict":"passed","exit_code":0}
+  {"format":"raftsim sweep","version":1,"raftsim":"V","seeds":[["1","60"]],"by_time":false,"shards":{"of":1,"present":[1]},"limits":{},"node":"builtin","build":"H","complete":true,"runs":60,"failed":0,"scenarios":[{"path":"good.json","hash":"H","runs":60,"failed":0,"done":[["1","60"]],"failures":[],"batches":[["1","H"],["26","H"]],"remarks":[]}],"verdict":"passed","exit_code":0}
   $ json some.json --seeds 14..14 | pick -o '"failures":.* commits, saw |"hash":"H","steps":[0-9]+,"repeat":'
   "failures":[{"seed":"14","what":"expectation","problem":"/expect/commits_at_least: expected at least 43 commits, saw
   "hash":"H","steps":565,"repeat":

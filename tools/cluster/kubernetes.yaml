@@ -12,6 +12,8 @@
 #
 #     build/tools/raftsim merge /results/*.json --json all.json
 #
+# That refuses a report which another build has left on the volume.
+#
 # The number of shards stands here three times.
 apiVersion: batch/v1
 kind: Job

@@ -5,8 +5,9 @@
 #     sbatch --wait --array=1-N tools/cluster/slurm.sbatch N DIRECTORY FILE... [OPTION]...
 #     build/tools/raftsim merge DIRECTORY/*.json --json all.json
 #
-# merge names shards that are missing; --array=I runs shard I alone again. N is
-# at most MaxArraySize - 1: 1000, unless the cluster says otherwise.
+# merge names shards that are missing, and refuses a report that another build
+# has left in DIRECTORY; --array=I runs shard I alone again. N is at most
+# MaxArraySize - 1: 1000, unless the cluster says otherwise.
 #SBATCH --job-name=raftsim
 #SBATCH --cpus-per-task=1
 #SBATCH --output=raftsim-%A-%a.log

@@ -3,7 +3,9 @@
 #define TOOLS_CAUSES_FILE_PROBE_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
+#include "tools/command/causes/other_build.h"
 #include "tools/command/causes/tracer.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/jobs/plan.h"
@@ -18,5 +20,11 @@ bool file_probe_run(const struct tracer *tracer, const char *node,
  * does not start so. */
 bool file_probe_run_without_paths(const struct tracer *tracer, const char *node,
                                   struct strvec *files);
+
+/* Returns the name of the build under test (load/build_name.h), and gives
+ * `other` that of `against` unless this is NULL. A name is 0 if the Raft does
+ * not start, or if the workers are those of --command. */
+uint64_t file_probe_name_builds(const struct tracer *tracer,
+                                const char *against, struct other_build *other);
 
 #endif

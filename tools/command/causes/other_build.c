@@ -13,6 +13,10 @@
 
 static const struct field fields[] = {
     {"node", FIELD_LINE, AT(node), FIELD_REQUIRED},
+    {"build", FIELD_HASH, AT(build), FIELD_IF_SET | FIELD_CHECKED,
+     .merge = FIELD_KNOWN,
+     .mismatch = "its --against was another build than that of the other "
+                 "reports; give all shards the same"},
     {"runs", FIELD_NUMBER, AT(runs), FIELD_REQUIRED, .merge = FIELD_SUM},
     {"further_runs", FIELD_NUMBER, AT(further_runs), FIELD_IF_SET,
      .merge = FIELD_SUM},
@@ -89,7 +93,7 @@ const char *other_build_mismatch(const struct other_build *a,
     bool is_same = a->node == NULL || b->node == NULL
                        ? a->node == b->node
                        : strcmp(a->node, b->node) == 0;
-    return is_same ? NULL
+    return is_same ? field_rows_mismatch(fields, a, b)
                    : "it had another --against than the other reports; give "
                      "all shards the same";
 }

@@ -23,6 +23,7 @@ struct other_tally {
 /* All zero means that there is no other build. */
 struct other_build {
     char *node;            /* The value of --against. */
+    uint64_t build;        /* Its build_name(), or 0 if unknown. */
     uint64_t runs;         /* How many of the failed runs it has made too. */
     uint64_t further_runs; /* Those that it has made besides. */
     struct other_tally *tallies; /* They cover `runs`; ordered by signature. */

@@ -185,6 +185,7 @@ static const struct field outcome_fields[] = {
     {"is_without", FIELD_FEATURES, AT(lacks_optional)},
     {"guesses", FIELD_STRINGS, AT(guesses)},
     {"sources", FIELD_STRINGS, AT(sources)},
+    {"build", FIELD_HASH, AT(build)},
     {0},
 };
 

@@ -84,6 +84,7 @@ struct outcome {
     struct program_cost *cost;   /* Where its time went. Owned; may be NULL. */
     struct strvec guesses;       /* What raftsim assumed about the node. */
     struct strvec sources;       /* With --sources, the files that it loaded. */
+    uint64_t build;              /* With --sources, its build_name(). */
 };
 
 /* A line of a worker is of one of these kinds. */

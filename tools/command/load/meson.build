@@ -1,4 +1,5 @@
 command_sources += files(
+  'build_name.c',
   'consent.c',
   'gcov.c',
   'line_counters.c',

@@ -193,11 +193,17 @@ bool field_rows_read(const cJSON *object, const struct field *rows, void *owner)
 
 /* --- merging -------------------------------------------------------------- */
 
+static bool is_unknown(const struct field *row, const void *field)
+{
+    return row->merge == FIELD_KNOWN && *(const uint64_t *)field == 0;
+}
+
 const char *field_rows_mismatch(const struct field *rows, const void *owner,
                                 const void *other)
 {
     for (const struct field *row = rows; row->key != NULL; row++) {
-        if (row->mismatch != NULL &&
+        if (row->mismatch != NULL && !is_unknown(row, field_of(row, owner)) &&
+            !is_unknown(row, field_of(row, other)) &&
             !is_same(row, field_of(row, owner), field_of(row, other))) {
             return row->mismatch;
         }
@@ -233,6 +239,12 @@ static void merge_field(const struct field *row, void *field, const void *other)
     case FIELD_ALL:
         assert(row->type == FIELD_FLAG);
         *(bool *)field &= *(const bool *)other;
+        break;
+    case FIELD_KNOWN:
+        assert(row->type == FIELD_HASH);
+        if (is_unknown(row, field)) {
+            *(uint64_t *)field = *(const uint64_t *)other;
+        }
         break;
     case FIELD_GUESSES:
         assert(row->type == FIELD_STRINGS);

@@ -40,6 +40,7 @@ enum field_merge {
     FIELD_ANY,     /* A bool or a bit is set if either report has it. */
     FIELD_ALL,     /* A bool is true if it is in both reports. */
     FIELD_GUESSES, /* The sorted union of two lists of strings. */
+    FIELD_KNOWN,   /* A hash. 0 is unknown: it fits any, and gives way to it. */
 };
 
 /* A row that is all zero ends a table. */

@@ -12,6 +12,11 @@
 #include "sim/node.h"
 #include "tools/command/cli/strvec.h"
 
+/* The error for a report whose member "build" differs from the others'. */
+#define IMPLEMENTATION_OTHER_BUILD                                             \
+    "it ran another build of the Raft than the other reports; run all shards " \
+    "with the same build, and remove earlier reports"
+
 /* Returns one line that is safe to print, to be freed:
  *     raftsim's built-in Raft
  *     --node 'ruby my_raft.rb'

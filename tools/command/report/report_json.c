@@ -14,6 +14,7 @@
 #include "tools/command/failure/machine.h"
 #include "tools/command/failure/replay.h"
 #include "tools/command/failure/replay_state.h"
+#include "tools/command/load/build_name.h"
 #include "tools/command/program/lines.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/features.h"
@@ -486,6 +487,10 @@ void report_print_json(const struct report *report, FILE *out)
     }
     if (report->sources != NULL && report->sources->count > 0) {
         json_put_strings(json, "sources", report->sources);
+        sim_json_put_hash(json, "build",
+                          build_name(report->options->node,
+                                     report->options->simulation.node_type,
+                                     report->sources));
     }
     if (report->cost != NULL) {
         program_cost_put(json, report->cost);

@@ -6,6 +6,7 @@
 
 #include "tools/command/causes/report.h"
 #include "tools/command/cli/strvec.h"
+#include "tools/command/report/implementation.h"
 #include "tools/command/verdict/reasons.h"
 
 /* --- tables that map JSON keys to struct fields --------------------------- */
@@ -25,6 +26,8 @@ const struct field test_verdict_fields[] = {
     {"node", FIELD_LINE, AT(node), FIELD_REQUIRED, .mismatch = test_other_node},
     {"substituted", FIELD_STRINGS, AT(substituted),
      FIELD_IF_SET | FIELD_CHECKED, .mismatch = test_other_node},
+    {"build", FIELD_HASH, AT(build), FIELD_IF_SET | FIELD_CHECKED,
+     .merge = FIELD_KNOWN, .mismatch = IMPLEMENTATION_OTHER_BUILD},
     {"guesses", FIELD_STRINGS, AT(guesses), FIELD_IF_SET,
      .merge = FIELD_GUESSES},
     {"set", FIELD_STRINGS, AT(set)},

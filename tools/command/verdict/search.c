@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/faults/asks.h"
 #include "sim/node/traits.h"
+#include "tools/command/causes/file_probe.h"
 #include "tools/command/cli/progress_bar.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/cli/wall_clock.h"
@@ -245,6 +246,11 @@ bool test_search(struct test *test)
     struct test_verdict *verdict = &test->verdict;
     struct test_budget *budget = &test->budget;
     const struct test_tracer tracer = test_tracer_of(test);
+    if (test->files.json != NULL) {
+        verdict->build = file_probe_name_builds(
+            &tracer.base, test->reference.examiner.against,
+            &verdict->findings.other);
+    }
     if (!reference_begin(&test->reference, &tracer.base, &verdict->findings)) {
         return false;
     }

@@ -65,6 +65,7 @@ struct test_omitted {
 /* A verdict that is all zero is empty. */
 struct test_verdict {
     char *node;                  /* The Raft under test (--node). */
+    uint64_t build;              /* Its build_name(), or 0 if unknown. */
     struct strvec substituted;   /* Stand-in libraries in its build. */
     struct strvec guesses;       /* What raftsim assumed about the node. */
     struct strvec set;           /* KEY=VALUE overrides (--set). */

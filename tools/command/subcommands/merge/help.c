@@ -17,6 +17,12 @@ static const struct help_line description[] = {
      "3, because a run that is not reproducible is a failure. Reports of other "
      "scenarios, or of scenario files that changed in between, are rejected."},
     {NULL,
+     "Reports of different builds of the Raft are rejected too. A report names "
+     "its build by a hash of the files that --node names, and of the shared "
+     "libraries, Python modules and Go packages that those use. Folders and "
+     "the system's own libraries do not count. A report has no such name if it "
+     "is from --command, or from raftsim 1.4.0 or earlier."},
+    {NULL,
      "The reports of the shards of 'raftsim test' are joined to one verdict, "
      "with the exit codes of that command. Give each shard once."},
     {NULL,

@@ -332,6 +332,7 @@ static enum exit_code cmd_sweep(const struct command_line *line)
             command->command != NULL ? command->command : line->program;
         char *path = self_path(sweep->program);
         sweep->plan.executable = path;
+        sweep->names_build = command->files.json != NULL;
         sweep->out = report_files_out(&command->files);
         struct sweep_streams streams = {0};
         bool has_failed_runs = false;

@@ -19,6 +19,7 @@
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/failure.h"
+#include "tools/command/report/implementation.h"
 #include "tools/command/report/report.h"
 #include "tools/command/runner/batches.h"
 #include "tools/command/subcommands/sweep/report.h"
@@ -38,6 +39,8 @@ const struct field sweep_report_fields[] = {
      .mismatch =
          "its node was built with other libraries than that of the other "
          "reports"},
+    {"build", FIELD_HASH, REPORT_AT(build), FIELD_IF_SET | FIELD_CHECKED,
+     .merge = FIELD_KNOWN, .mismatch = IMPLEMENTATION_OTHER_BUILD},
     {"guesses", FIELD_STRINGS, REPORT_AT(guesses), FIELD_IF_SET,
      .merge = FIELD_GUESSES},
     {"double_check", FIELD_SEED, REPORT_AT(double_check),

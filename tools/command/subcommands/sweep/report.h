@@ -47,6 +47,7 @@ struct sweep_scenario {
 
 struct sweep_report {
     struct ranges seeds;       /* Requested seeds; without end if `by_time`. */
+    uint64_t build;            /* The node's build_name(), or 0 if unknown. */
     bool by_time;              /* Whether only a duration limited the seeds. */
     struct shards shards;      /* The shards that the report covers. */
     uint64_t max_steps;        /* Most inputs per run, or SIM_UNLIMITED. */

@@ -8,6 +8,7 @@
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
+#include "tools/command/causes/file_probe.h"
 #include "tools/command/causes/findings.h"
 #include "tools/command/causes/tracer.h"
 #include "tools/command/cli/folder.h"
@@ -372,6 +373,11 @@ void sweep_run(struct sweep *sweep)
 {
     const struct sweep_options *options = &sweep->options;
     const struct sweep_tracer tracer = tracer_of(sweep);
+    if (options->names_build) {
+        sweep->report.build = file_probe_name_builds(
+            &tracer.base, options->reference->examiner.against,
+            &sweep->report.findings.other);
+    }
     sweep->end = reference_begin(options->reference, &tracer.base,
                                  &sweep->report.findings)
                      ? sweep__replay_corpus(sweep)

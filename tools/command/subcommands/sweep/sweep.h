@@ -23,6 +23,7 @@ struct sweep_options {
     bool by_time;        /* Whether only --time limits the seeds. */
     uint64_t stop_after; /* Number of failures that ends the sweep, or 0. */
     bool corpus;         /* Whether the saved failures are replayed first. */
+    bool names_build;    /* Whether the report names the node's build. */
     struct reference *reference; /* What tells old failures from new ones. */
     FILE *out;                   /* Stream on which failures are printed. */
 };

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"sort"
 	"strings"
 	"time"
 )
@@ -300,6 +301,23 @@ func digestOfFiles(folders, files []string, until time.Time) string {
 	return digest(text.String())
 }
 
+// digestOfSources hashes the code of all packages but Go's own. Unlike the program, it does not
+// depend on folders, so raftsim names the build by it.
+func digestOfSources(packages []listedPackage) string {
+	var digests []string
+	for _, p := range packages {
+		if p.Standard {
+			continue
+		}
+		for _, name := range p.GoFiles {
+			text, _ := os.ReadFile(filepath.Join(p.Dir, name))
+			digests = append(digests, digest(string(text)))
+		}
+	}
+	sort.Strings(digests)
+	return digest(digests)
+}
+
 // A stamp records the inputs of a built program, to check without running Go that it is up to date.
 type stamp struct {
 	Folders, Files []string // the inputs, which need not exist
@@ -333,6 +351,9 @@ func (j *job) stamp(began time.Time) error {
 		if p.Module != nil && p.Module.GoMod != "" {
 			s.Folders = append(s.Folders, filepath.Dir(p.Module.GoMod))
 		}
+	}
+	if err := replaceFile(j.output+".sources", []byte(digestOfSources(all)), 0o666); err != nil {
+		return err
 	}
 	s.State = digestOfFiles(s.Folders, s.Files, began)
 	text, _ := json.Marshal(s)
