@@ -2,7 +2,6 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
@@ -75,6 +74,11 @@ static void take_rerun(struct plan *self, const struct plan_batch *batch,
     const struct failed_run *same = outcome_find(batch->outcomes, &run->id);
     const struct failed_run *again =
         same != NULL ? same : batch->outcomes->failure;
+    const struct failed_run *saved = batch->outcomes->failure;
+    if (saved->saved_path != NULL &&
+        strcmp(saved->id.what, run->id.what) == 0) {
+        failed_run_set(&run->saved_path, sim_strdup(saved->saved_path));
+    }
     failed_run_set(&run->last_steps, sim_strdup(again->last_steps));
     if (reruns->items[batch->item].request.diagnose && same != NULL) {
         failed_run_set(&run->diagnosis, sim_strdup(again->diagnosis));
@@ -250,25 +254,21 @@ static void take_diagnosis(struct finding *finding)
 
 /* --- saving --------------------------------------------------------------- */
 
-/* Notes the file that a worker has saved. If that has died, or the run has not
- * failed again, this saves what is known. Returns false if it cannot. */
+/* Saves what is known of a run that no worker has saved, because that has died
+ * or the run has not failed again. Returns false if it cannot. */
 static bool finish_saving(const struct tracer *tracer, struct finding *finding,
                           const char *folder)
 {
     struct failed_run *run = &finding->example.run;
+    if (run->saved_path != NULL) {
+        return true;
+    }
     struct plan_item item = item_of(tracer, &finding->example, folder);
     struct input_text text;
     text.bytes = run_request_read(&item.request, item.path, &text.size);
     if (text.bytes != NULL) {
-        run->saved_path =
-            artifact_path(folder, item.path, &text, run->seed, run->id.what);
-        if (finding->id.type == FAILURE_DIED ||
-            access(run->saved_path, F_OK) != 0) {
-            failed_run_set(&run->problem, sim_strdup(finding->example.text));
-            free(run->saved_path);
-            run->saved_path =
-                failed_run_save(run, &item.request, item.path, &text);
-        }
+        failed_run_set(&run->problem, sim_strdup(finding->example.text));
+        run->saved_path = failed_run_save(run, &item.request, item.path, &text);
     }
     free((char *)text.bytes);
     free((char *)item.path);
@@ -329,10 +329,11 @@ bool tracer_save(const struct tracer *tracer, struct finding *const *findings,
             take_diagnosis(findings[i]);
         }
         if (good) {
-            const struct finding_example *example = &findings[i]->example;
+            struct finding_example *example = &findings[i]->example;
             const struct guilty_place place =
                 guilty_place_of(&example->diagnosis);
             artifact_add_place(example->run.saved_path, &place);
+            artifact_replace_same_cause(&example->run.saved_path);
         }
     }
     return good;

@@ -40,52 +40,6 @@ bool artifact_recognize(const struct input_text *text)
     return is;
 }
 
-static bool has_text(struct sim_json *json, const struct sim_json_value *object,
-                     const char *name, const char *text)
-{
-    const struct sim_json_value *value = sim_json_member(json, object, name);
-    const char *said = value == NULL ? NULL : sim_json_string(value);
-    return said != NULL && strcmp(said, text) == 0;
-}
-
-/* Whether a value is `expanded`, which has no space between its tokens, in
- * whatever layout. */
-static bool equals_compact(const struct sim_json *json,
-                           const struct sim_json_value *value,
-                           const char *expanded)
-{
-    if (value == NULL) {
-        return false;
-    }
-    bool in_string = false;
-    bool escaped = false;
-    for (size_t i = value->begin; i < value->end; i++) {
-        char byte = json->text[i];
-        if ((in_string || byte > ' ') && byte != *expanded++) {
-            return false;
-        }
-        in_string = in_string != (byte == '"' && !escaped);
-        escaped = byte == '\\' && !escaped;
-    }
-    return *expanded == '\0';
-}
-
-bool artifact_matches(const struct input_text *text, const char *file,
-                      const char *expanded, const char *what)
-{
-    struct sim_json json;
-    bool is =
-        open_failure(&json, text) &&
-        has_text(&json, sim_json_top(&json), "file", file) &&
-        has_text(&json, sim_json_member(&json, sim_json_top(&json), "failure"),
-                 "what", what) &&
-        equals_compact(&json,
-                       sim_json_member(&json, sim_json_top(&json), "scenario"),
-                       expanded);
-    sim_json_close(&json, NULL);
-    return is;
-}
-
 /* A string of `object`; NULL, with the problem noted, if there is none. */
 static const char *text_of(struct sim_json *json,
                            const struct sim_json_value *object,

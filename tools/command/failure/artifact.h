@@ -102,11 +102,21 @@ void artifact_add_place(const char *path, const struct guilty_place *place);
 bool artifact_check_folder(const char *directory);
 
 /* Returns DIRECTORY/NAME-SEED.json, to be freed. NAME is `file` without folders
- * and ".json", and `text` is its content. If another file than this failure is
- * there, it adds the type `what`: NAME-SEED-died.json, then -died-2.json. */
+ * and ".json", and `text` is its content. If anything but the same failure has
+ * that name, it adds the failure's type: NAME-SEED-died.json, then
+ * -died-2.json. `hash` is that of the run, or 0 for a run that is saved without
+ * decisions. */
 char *artifact_path(const char *directory, const char *file,
                     const struct input_text *text, uint64_t seed,
-                    const char *what);
+                    const struct failure *failure, uint64_t hash);
+
+/* Lets the file at `*path` replace an earlier one of its scenario and seed that
+ * has the same failure at the same known place. `*path` then names that. */
+void artifact_replace_same_cause(char **path);
+
+/* The subfolder for the shrunk scenarios, which are named like their failures.
+ */
+#define ARTIFACT_SHRUNK_FOLDER "shrunk"
 
 /* Returns the NAME of artifact_path() within `file`; `*size` is its length. */
 const char *artifact_name(const char *file, size_t *size);
@@ -117,11 +127,6 @@ bool artifact_read(const char *path, struct artifact *artifact);
 
 /* Returns whether the text is meant as a saved failure, not as a scenario. */
 bool artifact_recognize(const struct input_text *text);
-
-/* Returns whether `text` is a saved failure of type `what` ("died") of the
- * scenario in `file`, which its seed expands to `expanded`. */
-bool artifact_matches(const struct input_text *text, const char *file,
-                      const char *expanded, const char *what);
 
 /* Parses the text as artifact_read() does. */
 bool artifact_parse(const char *path, const struct input_text *text,

@@ -1,10 +1,11 @@
 /* Writes saved failures, the JSON files that reproduce a run (artifact.h). */
 #include <errno.h>
+#include <fcntl.h>
 #include <inttypes.h>
 #include <libgen.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -112,64 +113,6 @@ static void clear_tail(struct trace_tail *tail)
 
 /* --- the file ------------------------------------------------------------- */
 
-const char *artifact_name(const char *file, size_t *size)
-{
-    const char *slash = strrchr(file, '/');
-    const char *name = slash != NULL ? slash + 1 : file;
-    if (strcmp(file, "-") == 0) {
-        name = "stdin";
-    }
-    *size = strlen(name);
-    if (*size > 5 && strcasecmp(name + *size - 5, ".json") == 0) {
-        *size -= 5;
-    }
-    return name;
-}
-
-/* Returns whether `path` is free, or holds the same failure of this run. */
-static bool may_replace(const char *path, const char *file,
-                        const struct input_text *scenario, uint64_t seed,
-                        const char *what)
-{
-    struct input_text text;
-    if (access(path, F_OK) != 0) {
-        return true;
-    }
-    char *bytes = input_read_any(path, &text.size);
-    text.bytes = bytes;
-    char *expanded = sim_scenario_expand(scenario->bytes, scenario->size, seed);
-    bool may = bytes != NULL && artifact_matches(&text, file, expanded, what);
-    free(expanded);
-    free(bytes);
-    return may;
-}
-
-char *artifact_path(const char *directory, const char *file,
-                    const struct input_text *text, uint64_t seed,
-                    const char *what)
-{
-    size_t size;
-    const char *name = artifact_name(file, &size);
-    for (unsigned nth = 0;; nth++) {
-        struct sim_text path = {0};
-        sim_text_add(&path, "%s/%.*s-%" PRIu64, directory, (int)size, name,
-                     seed);
-        if (nth > 0) {
-            sim_text_add(&path, "-%s", what);
-        }
-        if (nth > 1) {
-            sim_text_add(&path, "-%u", nth);
-        }
-        sim_text_put(&path, ".json");
-        /* Many reports print this name. */
-        terminal_make_plain(path.bytes + strlen(directory), TERMINAL_ONE_LINE);
-        if (may_replace(path.bytes, file, text, seed, what)) {
-            return path.bytes;
-        }
-        free(path.bytes);
-    }
-}
-
 static bool make_directory(const char *directory)
 {
     struct stat there;
@@ -207,20 +150,28 @@ bool artifact_check_folder(const char *directory)
                     strerror(errno));
 }
 
-/* Writes the file. Returns `path`, or frees it and returns NULL. */
-static char *write_file(const char *directory, struct sim_json_writer *writer,
-                        char *path)
+/* Writes the file, with the arguments of artifact_path(). Returns its path, or
+ * NULL. The lock keeps two workers or shards from choosing the same name. */
+static char *write_file(struct sim_json_writer *writer, const char *directory,
+                        const char *file, const struct input_text *text,
+                        uint64_t seed, const struct failure *failure,
+                        uint64_t hash)
 {
     sim_json_close_object(writer);
     char *pretty = sim_json_pretty(writer->text, writer->size);
-    bool good = make_directory(directory) &&
-                atomic_file_write(path, pretty, strlen(pretty));
+    char *path = NULL;
+    if (make_directory(directory)) {
+        int lock = open(directory, O_RDONLY | O_CLOEXEC);
+        flock(lock, LOCK_EX);
+        path = artifact_path(directory, file, text, seed, failure, hash);
+        if (!atomic_file_write(path, pretty, strlen(pretty))) {
+            free(path);
+            path = NULL;
+        }
+        close(lock);
+    }
     free(pretty);
     sim_json_writer_clear(writer);
-    if (!good) {
-        free(path);
-        return NULL;
-    }
     return path;
 }
 
@@ -425,8 +376,8 @@ char *artifact_save(const char *directory, const char *file,
     clear_tail(&tail);
     sim_recording_free(recording);
     sim_scenario_free(scenario);
-    return write_file(directory, &writer,
-                      artifact_path(directory, file, text, seed, failure.what));
+    return write_file(&writer, directory, file, text, seed, &failure,
+                      result.hash);
 }
 
 char *artifact_save_unrecorded(const char *directory, const char *file,
@@ -446,9 +397,7 @@ char *artifact_save_unrecorded(const char *directory, const char *file,
     put_server_file(&writer, &server);
     put_scenario(&writer, text, seed);
     clear_tail(&tail);
-    return write_file(
-        directory, &writer,
-        artifact_path(directory, file, text, seed, failure->what));
+    return write_file(&writer, directory, file, text, seed, failure, 0);
 }
 
 /* Inserts a member before "failure", unless the file has it. `value` is JSON.

@@ -1,5 +1,6 @@
 command_sources += files(
   'artifact.c',
+  'artifact_names.c',
   'artifact_write.c',
   'debug.c',
   'debug_gdb.c',

@@ -422,6 +422,9 @@ static enum outcome_line read_line(const cJSON *line, struct outcome *outcome,
         return OUTCOME_GARBAGE;
     }
     read_single_failures(line, outcome);
+    if (json_text(line, "kept") != NULL) {
+        outcome->failure->saved_path = sim_strdup(json_text(line, "kept"));
+    }
     return OUTCOME_RESULT;
 }
 

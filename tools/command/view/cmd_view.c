@@ -12,9 +12,10 @@ static const struct option_row options[] = {
      .value = "PAGE",
      OPTION_FIELD(struct view, output),
      .hint = HINT_FILE,
-     .help = "Write the page to this file; '-' is standard output (default: "
-             "NAME-SEED.html in the current directory, where NAME is that of "
-             "the scenario's file)."},
+     .help =
+         "Write the page to this file; '-' is standard output (default: "
+         "NAME-SEED.html in the current directory, where NAME is that of "
+         "the scenario's file; with a number if another page has that name)."},
     {.name = "max-size",
      .letter = 'm',
      .value = "SIZE",

@@ -4,8 +4,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "sim/base/json_write.h"
+#include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "sim/explain/why.h"
 #include "sim/run/records.h"
@@ -15,6 +17,7 @@
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/progress_bar.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/cli/text_file.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/failure.h"
@@ -42,9 +45,9 @@ const char *const cmd_view_lacks = NULL;
 
 /* --- where the page goes -------------------------------------------------- */
 
-/* Returns a path such as "swarm-11.html", to be freed. The name of a saved
- * failure has the seed already. */
-static char *default_output(const struct subject *subject)
+/* Returns a path such as "swarm-11.html", or "swarm-11-2.html" for the second
+ * `nth`, to be freed. The name of a saved failure has the seed already. */
+static char *default_output(const struct subject *subject, unsigned nth)
 {
     struct sim_text path = {0};
     size_t size;
@@ -53,8 +56,30 @@ static char *default_output(const struct subject *subject)
     if (subject->artifact.scenario == NULL) {
         sim_text_add(&path, "-%" PRIu64, subject->runner.simulation.seed);
     }
+    if (nth > 1) {
+        sim_text_add(&path, "-%u", nth);
+    }
     sim_text_put(&path, ".html");
     return path.bytes;
+}
+
+/* Returns the first such path that is free or has this very page. */
+static char *free_output(const struct subject *subject, const char *page,
+                         size_t size)
+{
+    for (unsigned nth = 1;; nth++) {
+        char *path = default_output(subject, nth);
+        size_t old_size = 0;
+        char *old = text_file_read_at_most(path, size, NULL, &old_size);
+        bool is_free = old != NULL
+                           ? old_size == size && memcmp(old, page, size) == 0
+                           : access(path, F_OK) != 0;
+        free(old);
+        if (is_free) {
+            return path;
+        }
+        free(path);
+    }
 }
 
 /* --- what is in it -------------------------------------------------------- */
@@ -257,12 +282,17 @@ static enum exit_code write_page(struct isolated_work *self)
     }
     char *page = page_make(json.text, json.size, &size);
     sim_json_writer_clear(&json);
-    bool written = atomic_file_write(work->path, page, size);
+    char *path = view->output != NULL ? sim_strdup(work->path)
+                                      : free_output(&view->subject, page, size);
+    bool written = atomic_file_write(path, page, size);
+    if (written) {
+        print_result(&view->subject, &excerpt, path, size);
+    }
+    free(path);
     free(page);
     if (!written) {
         return EXIT_BAD_INPUT;
     }
-    print_result(&view->subject, &excerpt, work->path, size);
     return outcome.interrupted ? EXIT_INTERRUPTED : EXIT_AS_EXPECTED;
 }
 
@@ -307,7 +337,7 @@ enum exit_code view_make(struct view *view, const struct command_line *line)
     if (code != EXIT_AS_EXPECTED) {
         return code;
     }
-    char *usual = default_output(&view->subject);
+    char *usual = default_output(&view->subject, 1);
     const char *path = usual;
     if (view->output != NULL) {
         path = strcmp(view->output, "-") == 0 ? "/dev/stdout" : view->output;

@@ -47,7 +47,7 @@ static const struct help_line corpus[] = {
      "A failure in the corpus that still fails counts like any other. A fixed "
      "one stays in DIR and is replayed the next time, until you remove it. The "
      "sweep also saves its own failures there, as NAME-SEED.json after the "
-     "scenario's name, so the same seed always uses the same file."},
+     "scenario's name. Another failure of that seed gets a longer name."},
     {NULL, "If a .json file in DIR is not a saved failure, nothing is run. A "
            "shard replays all of DIR as it finds it, including what other "
            "shards have saved there by then."},

@@ -81,9 +81,11 @@ static char *keep_or_remove_file(struct sweeper *sweeper, size_t item,
                                  bool is_surplus)
 {
     struct input_text text = text_of(sweeper, item, failure);
-    char *path = artifact_path(sweeper->sweep->options.request.failures,
-                               sweeper->plan.items[item].path, &text,
-                               failure->seed, failure->id.what);
+    char *path = failure->saved_path != NULL
+                     ? sim_strdup(failure->saved_path)
+                     : artifact_path(sweeper->sweep->options.request.failures,
+                                     sweeper->plan.items[item].path, &text,
+                                     failure->seed, &failure->id, 0);
     free((char *)text.bytes);
     bool was_there = strvec_has(&sweeper->before, strrchr(path, '/') + 1);
     if (is_surplus && !was_there) {

@@ -339,11 +339,12 @@ static char *run_subcommand(struct test *test, const char *const *argv_start,
 }
 
 /* Shrinks into a subfolder, so that the saved failures can be a corpus. A
- * result that is not smaller is not kept. */
+ * result that is not smaller is not kept, and leaves an earlier one alone. */
 static void shrink(struct test *test, struct finding_example *example,
                    uint64_t time_us)
 {
-    char *folder = sim_format("%s/shrunk", test->request.failures);
+    char *folder =
+        sim_format("%s/" ARTIFACT_SHRUNK_FOLDER, test->request.failures);
     time_us = sim_min(time_us, test->time_us > 0 ? MAX_SHRINK_US : HUNG_US);
     const struct sim_phrase runs = sim_phrase(
         "--runs=%u", program_is_type(test->type) ? SHRINK_RUNS_OF_PROGRAM
@@ -355,8 +356,9 @@ static void shrink(struct test *test, struct finding_example *example,
     if (time_us >= MIN_SHRINK_US &&
         (mkdir(folder, 0777) == 0 || errno == EEXIST)) {
         char *path = failed_run_path_in(&example->run, folder, ".json");
+        char *draft = sim_format("%s.tmp.%ld", path, (long)getpid());
         const char *argv_start[] = {"shrink",  "--json",  "--jobs",   jobs.text,
-                                    "--time",  time.text, "--output", path,
+                                    "--time",  time.text, "--output", draft,
                                     runs.text, NULL};
         uint64_t began_us = wall_clock_us();
         char *output = run_subcommand(test, argv_start, example->run.saved_path,
@@ -366,11 +368,12 @@ static void shrink(struct test *test, struct finding_example *example,
         example->shrinking.is_out_of_time =
             runner_is_interrupted() || wall_clock_us() - began_us >= time_us;
         field_rows_read(result, test_shrinking_fields, &example->shrinking);
-        if (cJSON_IsTrue(json_member(result, "smaller"))) {
+        if (cJSON_IsTrue(json_member(result, "smaller")) &&
+            rename(draft, path) == 0) {
             example->shrunk = sim_strdup(path);
-        } else if (result != NULL) {
-            unlink(path);
         }
+        unlink(draft);
+        free(draft);
         rmdir(folder); /* This removes only an empty folder. */
         cJSON_Delete(result);
         free(output);
