@@ -224,16 +224,14 @@ Earlier releases saved no site.
   hung again: no sign of life for 5.000 s
   [3]
 
-## A run of too many steps is not blamed on one of them, and its replay ends (all)
+## A run of too many steps is not blamed on one of them (all)
 
   $ sed -i 's/input->now_us + 200000;/input->now_us + 1; usleep(1000);/' u.c; build
-  $ with test --runs 1 --max-wall-time 1s | unwrap | pick -o 'BROKEN: A run takes too long|no step hangs'
-  BROKEN: A run takes too long
-  no step hangs
-  [3]
-  $ RAFTSIM_STEP_SECONDS=1 with replay raftsim-failures | pick '^STILL'
-  STILL FAILING in the same way (--node ./u.so)
-  [3]
+  $ with test --runs 1 --max-wall-time 1s | unwrap | pick -o 'undecided: A run is too long|still made steps|UNDECIDED'
+  undecided: A run is too long
+  still made steps
+  UNDECIDED
+  [1]
 
 ## The limit on memory is reported as that, and repeats (all)
 

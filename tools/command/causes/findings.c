@@ -82,13 +82,7 @@ static char *sentence_of(const struct failed_run *failure)
             "The node hangs, or needs a higher RAFTSIM_STEP_SECONDS: %s.",
             failure->problem);
     }
-    if (failure_is_hang(&failure->id) && failure->headline[0] != '\0') {
-        return sim_format(
-            "The nodes may flood each other with messages, which --trace "
-            "shows, or need a longer --max-wall-time: %s.",
-            failure->problem);
-    }
-    if (failure_is_hang(&failure->id)) {
+    if (type == FAILURE_DIED && failure_is_hang(&failure->id)) {
         return sim_format(
             "The node hangs, or needs a longer --max-wall-time: %s.",
             failure->problem);
@@ -138,7 +132,7 @@ struct finding finding_of_run(const struct failed_run *run,
         failed_run_set(&finding.example.run.headline,
                        sim_strdup("Two runs with the same seed differ"));
     }
-    if (finding.result == TEST_UNDECIDED) {
+    if (finding.result == TEST_UNDECIDED && id->death != DEATH_STOPPED) {
         failed_run_set(&finding.example.run.headline,
                        sim_strdup("A flood of messages stopped a run"));
     }

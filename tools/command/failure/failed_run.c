@@ -157,6 +157,9 @@ char *failed_run_save(const struct failed_run *run,
     struct runner_options limits = {
         .simulation = run_request_simulation(request), .node = request->node};
     limits.simulation.node_type = request->type;
+    if (run->id.death == DEATH_STOPPED) { /* Its replay has to end too. */
+        limits.simulation.max_steps = run->steps;
+    }
     struct diagnosis diagnosis = failed_run_diagnosis(run);
     char *saved_path = artifact_save_unrecorded(
         request->failures, path, text, run->seed, &limits, &run->id,

@@ -43,7 +43,8 @@ const char *failure_message(const struct sim_result *result)
 
 bool failure_is_hang(const struct failure *failure)
 {
-    return failure->death == DEATH_SILENCE || failure->death == DEATH_CPU_LIMIT;
+    return failure->death == DEATH_SILENCE ||
+           failure->death == DEATH_CPU_LIMIT || failure->death == DEATH_STOPPED;
 }
 
 bool failure_is_hung_program(const struct failure *failure)

@@ -61,6 +61,7 @@ enum failure_death {
     DEATH_CPU_LIMIT, /* Killed for its processor time. */
     DEATH_LONG_LINE, /* Killed for printing an overlong line. */
     DEATH_GARBAGE,   /* Killed for output that is no run's report. */
+    DEATH_STOPPED,   /* Ended at a limit, while its run made steps. */
 };
 
 /* The kind of an expectation that a run did not meet. */
@@ -88,7 +89,7 @@ struct failure_expectation {
  * reports, and only failure_text.c makes or parses them. */
 struct failure {
     enum failure_type type;
-    enum failure_death death;     /* DEATH_NONE unless FAILURE_DIED. */
+    enum failure_death death;     /* DEATH_NONE if its process lives on. */
     char what[FAILURE_WHAT_SIZE]; /* Property or type; "" for no failure. */
     /* Identifier of the failed check ("contract.two_writes_in_step"), or "". */
     char check[FAILURE_CHECK_SIZE];

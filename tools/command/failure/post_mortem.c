@@ -61,9 +61,7 @@ struct death death_read(const struct child_end *end)
     }
     death.hides_failure = is_by_node(end) && end->record->has_failed_run != 0;
     if (!is_by_node(end)) {
-        death.was_stepping =
-            end->record->thread != 0 && failure_is_hang(&death.failure);
-        if (death.was_stepping) {
+        if (end->record->thread != 0 && failure_is_hang(&death.failure)) {
             sim_text_add(&how,
                          "; no step hangs, but the run had not ended after %s",
                          sim_count(end->record->call.step, "step").text);

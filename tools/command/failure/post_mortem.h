@@ -18,8 +18,6 @@ struct death {
     struct sim_whereabouts at; /* Node, step and time; step 0: unknown. */
     /* The failure's kind, with the error that the node printed. */
     char how[FAILURE_KIND_SIZE];
-    /* It was killed for its time, while an adapter went from step to step. */
-    bool was_stepping;
     bool is_of_raftsim; /* It crashed while no node's code ran. */
     bool hides_failure; /* The run had ended with a failure, as in destroy(). */
 

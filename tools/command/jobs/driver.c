@@ -381,9 +381,10 @@ static void yield_death(struct driver *driver, uint32_t number)
     struct failed_run *death = outcome.failure;
     uint64_t seed = seeds_left(job).first;
     job->death = (struct outcome){.failure = NULL};
+    bool is_stop = death->id.death == DEATH_STOPPED;
     bool is_allowed = waive(job, &outcome, seed);
     yield(driver, number, &outcome);
-    if (job->wants_last_steps && !is_allowed) {
+    if (job->wants_last_steps && !is_allowed && !is_stop) {
         ask_for_last_steps(driver, job, death, seed);
     }
     job->draws[0] = '\0';
@@ -434,6 +435,13 @@ static void take_death(struct driver *driver, uint32_t number,
     } else {
         yield_death(driver, number);
     }
+}
+
+static void take_stop(struct driver *driver, uint32_t number,
+                      const struct child_end *end, const char *option)
+{
+    driver->workers[number].job->death = outcome_of_stop(end->record, option);
+    yield_death(driver, number);
 }
 
 /* Returns whether a result is that of the job's present run. */
@@ -607,6 +615,18 @@ static bool has_slow_diagnosis(const struct job *job,
            end->record->cause != CRASH_HANG && job->request.identify;
 }
 
+/* Returns whether the worker's memory has ended in its first run, which was so
+ * long that raftsim's record of it may have filled that. */
+static bool is_too_long_for_memory(const struct driver_worker *worker,
+                                   const struct child_end *end,
+                                   const struct death *death)
+{
+    return (death->is_memory_limit || stderr_ends_with(end, OUT_OF_MEMORY)) &&
+           worker->job->refusal != REFUSAL_NEVER && !worker->has_reported &&
+           end->record != NULL &&
+           end->record->run_steps > RUNNER_MAX_RECORDED_STEPS;
+}
+
 /* Handles a worker that is gone and has not reported its run. */
 static void take_lost_worker(struct driver *driver, uint32_t number,
                              const struct child_end *end)
@@ -630,6 +650,10 @@ static void take_lost_worker(struct driver *driver, uint32_t number,
     } else if (has_slow_diagnosis(job, end)) {
         job->request.identify = false;
         resume(driver, job);
+    } else if (end->record != NULL && end->record->was_stepping != 0) {
+        take_stop(driver, number, end, "--max-wall-time");
+    } else if (is_too_long_for_memory(&driver->workers[number], end, &death)) {
+        take_stop(driver, number, end, "--max-memory");
     } else if (death.is_memory_limit && job->refusal != REFUSAL_NEVER) {
         take_memory_limit(driver, number, &death);
     } else if (is_refusal || is_memory_limit) {

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "sim/check/stall_kind.h"
 #include "sim/check/survivable.h"
@@ -525,18 +526,32 @@ struct outcome outcome_of_death(const struct child_end *end,
         struct death found = death_read(end);
         if (found.is_of_adapter) {
             take_post_mortem(death, &found);
-        } else if (found.was_stepping) {
-            failed_run_set(&death->problem,
-                           sim_format("%s%s", death->problem,
-                                      found.how + strlen(found.failure.kind)));
-            failed_run_set(&death->headline,
-                           sim_strdup("A run takes too long"));
         }
         outcome.hides_failure = found.hides_failure;
         outcome.death_step = found.at.step;
         death_clear(&found);
     }
     return outcome;
+}
+
+struct outcome outcome_of_stop(const struct crash_record *record,
+                               const char *option)
+{
+    struct failed_run *stop = sim_calloc(1, sizeof *stop);
+    *stop = failed_run_new();
+    failure_of(&stop->id,
+               &(struct sim_result){.verdict = SIM_VERDICT_STEP_LIMIT}, false);
+    stop->id.death = DEATH_STOPPED;
+    stop->steps = sim_max(sim_max(record->run_steps, record->call.step), 1);
+    failed_run_set(&stop->headline, sim_strdup("A run is too long"));
+    failed_run_set(&stop->problem,
+                   sim_format("undecided, stopped by %s while it still made "
+                              "steps; raise that limit, unless --trace shows a "
+                              "flood of messages",
+                              option));
+    return (struct outcome){.failure = stop,
+                            .off_reasons = OUTCOME_REASONS_UNKNOWN,
+                            .replay.end = REPLAY_INTERRUPTED};
 }
 
 /* Only the repeat of a death has watched the static variables. */

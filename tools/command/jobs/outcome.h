@@ -113,6 +113,11 @@ bool outcome_may_follow(const struct failed_run *earlier,
 struct outcome outcome_of_death(const struct child_end *end,
                                 uint64_t silence_us);
 
+/* Returns the outcome of a run that still made steps when its worker reached
+ * the limit of this option. It is undecided, like one at --max-steps. */
+struct outcome outcome_of_stop(const struct crash_record *record,
+                               const char *option);
+
 /* Adds to `death` the trace in the stderr of a worker that ran its seed again.
  * With `was_good`, the message adds that this second run passed. */
 void outcome_add_last_steps(struct failed_run *death,

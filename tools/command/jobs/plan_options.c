@@ -45,9 +45,10 @@ const struct option_row plan_rows[] = {
      .type = &option_duration,
      .offset = offsetof(struct plan, silence_us),
      .help =
-         "Treat a run that takes longer than TIME, "
-         "not counting waits for a busy machine, as hung, "
-         "and kill its worker (default: 30s; 10m if the node is a program)."},
+         "Stop a run that takes longer than TIME, "
+         "not counting waits for a busy machine. It is undecided if it still "
+         "makes steps, and otherwise it hangs (default: 30s; 10m if the node "
+         "is a program)."},
     {.name = "max-memory",
      .value = "SIZE",
      .type = &option_size,

@@ -75,6 +75,12 @@ struct crash_record {
     /* It is not 0 from the end of a failed run until the next run begins. A
      * crash in that time, as in destroy(), hides the failure. */
     volatile uint32_t has_failed_run;
+    /* The steps of the run that is under way, now and then; 0 after its end. */
+    volatile uint64_t run_steps;
+    /* A run sets it every few steps, and the parent clears it. */
+    volatile uint32_t has_stepped;
+    /* The parent sets it if the run still made steps when its time was up. */
+    uint32_t was_stepping;
 
     struct crash_stack stack;
     char objects[CRASH_MAX_OBJECTS][CRASH_PATH_SIZE]; /* "" ends the list. */

@@ -27,6 +27,9 @@
 /* A thread that still follows its loop after this time gets no traps. */
 #define FOLLOWING_US UINT64_C(20000000)
 
+/* A program that needs longer for an answer has a slow step. */
+#define NEXT_STEP_US UINT64_C(1000000)
+
 #define STEP_VARIABLE "RAFTSIM_STEP_SECONDS"
 
 /* Returns 0 if the variable has no number. */
@@ -124,6 +127,26 @@ bool watchdog_finds_hang(struct watchdog *watchdog, uint64_t limit_us)
     watchdog->call = record->call.number;
     watchdog->in_call = stopwatch_at(wall_clock_us());
     return false;
+}
+
+bool watchdog_sees_steps(const struct watchdog *watchdog)
+{
+    struct crash_record *record = watchdog->record;
+    /* An adapter's step that hangs is found by watchdog_finds_hang(). */
+    if (record == NULL || record->thread != 0) {
+        return record != NULL;
+    }
+    if (record->has_stepped == 0) {
+        return false;
+    }
+
+    struct stopwatch waiting = stopwatch_at(wall_clock_us());
+    record->has_stepped = 0;
+    while (record->has_stepped == 0 &&
+           !stopwatch_has_reached(&waiting, watchdog->process, NEXT_STEP_US)) {
+        nanosleep(&(struct timespec){.tv_nsec = SAMPLE_GAP_NS}, NULL);
+    }
+    return record->has_stepped != 0;
 }
 
 bool watchdog_finds_memory_full(struct watchdog *watchdog, uint64_t limit_bytes)

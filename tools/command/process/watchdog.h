@@ -36,6 +36,9 @@ bool watchdog_check_step_limit(void);
  * every STOPWATCH_SAMPLE_US. */
 bool watchdog_finds_hang(struct watchdog *watchdog, uint64_t limit_us);
 
+/* Returns whether a run still makes steps. It waits up to a second for one. */
+bool watchdog_sees_steps(const struct watchdog *watchdog);
+
 /* Returns whether the resident memory has exceeded `limit_bytes`. The record
  * then has CRASH_MEMORY_LIMIT. */
 bool watchdog_finds_memory_full(struct watchdog *watchdog,

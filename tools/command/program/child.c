@@ -555,6 +555,7 @@ bool program_child_ask(struct program_child *child, const char *text,
     if (end == NULL) {
         return false;
     }
+    crash_record_own()->has_stepped = true;
     *end = '\0';
     *line = child->text;
     child->n_consumed = (size_t)(end + 1 - child->text);

@@ -213,6 +213,7 @@ static void live_run_begin(struct live_run *live,
 {
     FILE *file = options->trace;
     crash_record_own()->has_failed_run = false;
+    crash_record_own()->has_stepped = true;
     *live = (struct live_run){.options = options->simulation,
                               .start_us = wall_clock_us()};
     file_sink_open(&live->sink, file, options->verbose);
@@ -240,6 +241,7 @@ static void live_run_begin(struct live_run *live,
 static bool live_run_goes_on(const struct live_run *live,
                              enum sim_verdict verdict)
 {
+    crash_record_own()->has_stepped = true;
     prints_unblock();
     smoke_check_suspicions(live->options.node_type);
     return verdict == SIM_VERDICT_RUNNING && !runner_is_interrupted() &&
@@ -264,6 +266,7 @@ static void live_run_end(struct live_run *live, const struct sim_result *result,
     program_settings.shows_errors = false;
     program_end_notes(live->options.node_type);
     outcome->result = *result;
+    crash_record_own()->run_steps = 0;
     crash_record_own()->has_failed_run =
         result->verdict != SIM_VERDICT_AS_EXPECTED &&
         result->verdict != SIM_VERDICT_RUNNING;
@@ -349,6 +352,8 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
     while (!is_stopped &&
            live_run_goes_on(&live,
                             sim_simulation_advance(simulation, SLICE_STEPS))) {
+        crash_record_own()->run_steps =
+            sim_simulation_whereabouts(simulation).step;
         is_stopped = is_too_slow(&options->patience, began_us, simulation);
         if (is_program && live.checkpoint.slices < CHECKPOINT_SLICES &&
             (live.checkpoint.slices == 0 ||
@@ -418,6 +423,7 @@ bool runner_run_twice(const struct sim_scenario *scenario,
     program_follow(live.options.node_type, first);
     while (
         live_run_goes_on(&live, sim_double_check_advance(check, SLICE_STEPS))) {
+        crash_record_own()->run_steps = sim_simulation_whereabouts(first).step;
         show_progress(bar, scenario, first);
     }
     live_run_end(&live, sim_simulation_result(first), bar, outcome);

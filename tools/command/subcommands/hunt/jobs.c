@@ -88,7 +88,7 @@ void hunt__name_outcome(const struct outcome *outcome,
     static const char *const deaths[] = {
         [DEATH_SIGNAL] = "crash",    [DEATH_SILENCE] = "hang",
         [DEATH_CPU_LIMIT] = "hang",  [DEATH_LONG_LINE] = "garbage",
-        [DEATH_GARBAGE] = "garbage",
+        [DEATH_GARBAGE] = "garbage", [DEATH_STOPPED] = "hang",
     };
     const struct failed_run *failure = outcome->failure;
     if (failure == NULL) {

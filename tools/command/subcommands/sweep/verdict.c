@@ -13,6 +13,26 @@
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/sweep/report.h"
 
+/* A run that a limit has stopped has neither failed nor passed. */
+static bool is_stopped(const struct failed_run *run)
+{
+    return run->id.type == FAILURE_STEP_LIMIT ||
+           run->id.type == FAILURE_TIME_LIMIT;
+}
+
+static bool has_stopped_run(const struct sweep_report *report)
+{
+    for (uint32_t i = 0; i < report->n_scenarios; i++) {
+        const struct sweep_scenario *scenario = &report->scenarios[i];
+        for (size_t k = 0; k < scenario->n_failures; k++) {
+            if (is_stopped(&scenario->failures[k])) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 /* Returns the highest exit code of the corpus and of the listed failures. */
 static enum exit_code code_of_listed(const struct sweep_report *report,
                                      bool strict)
@@ -21,9 +41,9 @@ static enum exit_code code_of_listed(const struct sweep_report *report,
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
         const struct sweep_scenario *scenario = &report->scenarios[i];
         for (size_t k = 0; k < scenario->n_failures; k++) {
-            enum exit_code code =
-                failure_exit_code(scenario->failures[k].id.type);
-            highest = code > highest ? code : highest;
+            const struct failed_run *run = &scenario->failures[k];
+            enum exit_code code = failure_exit_code(run->id.type);
+            highest = code > highest && !is_stopped(run) ? code : highest;
         }
         if (highest == EXIT_AS_EXPECTED && strict &&
             sweep_scenario_is_idle(report, scenario)) {
@@ -106,7 +126,7 @@ void sweep_decide(struct sweep_report *report, const struct baseline *baseline,
     struct topic_list topics = sweep_topic_list(report);
     report->decision = decision_make(&report->findings, &topics, &criteria);
     /* Only a decision tells which runs have ended at a known cause. */
-    if (has_undecided_scenario(report)) {
+    if (has_undecided_scenario(report) || has_stopped_run(report)) {
         criteria.is_incomplete = true;
         report->decision = decision_make(&report->findings, &topics, &criteria);
     }
