@@ -92,7 +92,7 @@ static const struct help_line results[] = {
     {"DEVIATES",
      "A step broke a safety rule of the paper, and no property was violated in "
      "that run. --allow RULE accepts a departure that is deliberate and safe."},
-    {"undecided", "A flood of messages stopped a run, but does not prove a "
+    {"undecided", "A limit stopped a run, which does not prove a "
                   "stall. The verdict is then not a pass."},
     {"allowed", "Only checks failed that --allow waives."},
     {"known", "Runs failed only for causes that --baseline accepts."},
