@@ -78,15 +78,14 @@ static enum finding_standing standing_of(const struct findings *findings,
 }
 
 static void set_standing(struct finding *finding,
-                         enum finding_standing standing,
-                         const struct criteria *criteria)
+                         enum finding_standing standing)
 {
     finding->standing = standing;
     if (finding->may_be_old || finding->is_by_name) {
         finding->is_allowed = finding_is_known(finding);
     }
-    bool is_failure = criteria->is_sweep || finding->result != TEST_UNDECIDED ||
-                      standing == STANDING_NEW_RULE;
+    bool is_failure =
+        finding->result != TEST_UNDECIDED || standing == STANDING_NEW_RULE;
     finding->fails = is_failure && !finding->is_allowed &&
                      standing != STANDING_OPEN &&
                      standing != STANDING_UNCONFIRMED;
@@ -118,11 +117,11 @@ void decision_judge(const struct findings *findings, struct finding *finding,
         }
     }
 
-    set_standing(finding, standing_of(findings, finding, criteria), criteria);
+    set_standing(finding, standing_of(findings, finding, criteria));
     if (finding->is_of_whole_runs && finding->new_rules.count > 0 &&
         (finding_is_known(finding) ||
          finding->standing == STANDING_UNCONFIRMED)) {
-        set_standing(finding, STANDING_NEW_RULE, criteria);
+        set_standing(finding, STANDING_NEW_RULE);
     }
 }
 
@@ -201,8 +200,7 @@ struct decision decision_make(struct findings *findings,
             !criteria->skips_rates && !criteria->accepts_all) {
             set_standing(finding,
                          baseline_judge_rate(criteria->baseline, findings,
-                                             topics, finding),
-                         criteria);
+                                             topics, finding));
         }
 
         uint64_t ended = count_ended_runs(finding, topics);

@@ -23,7 +23,7 @@ struct run_account {
 struct criteria {
     const struct baseline *baseline; /* NULL, or without a `path`, for none. */
     struct run_account runs;
-    bool is_sweep;      /* A run at a limit fails, and the highest code wins. */
+    bool is_sweep;      /* The highest exit code of its failures wins. */
     bool is_shard;      /* Other shards have the rest of the runs. */
     bool is_incomplete; /* The command has its own reason not to pass. */
     /* The highest exit code of what has failed without being a finding. */

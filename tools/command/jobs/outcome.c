@@ -86,8 +86,6 @@ void outcome_add_hidden(struct outcome *death, struct outcome *before)
             add_other(death, copy);
         }
     }
-    death->off_reasons = before->off_reasons;
-    death->lacks = before->lacks;
     outcome_clear(before);
 }
 
@@ -385,9 +383,6 @@ static enum outcome_line read_line(const cJSON *line, struct outcome *outcome,
     field_rows_read(line, outcome_metric_fields, &outcome->metrics);
     outcome->metrics.violated = cJSON_IsObject(json_member(line, "violation"));
     outcome->rules_off = scope_read(line).rules_off;
-    uint64_t off_reasons = 0;
-    json_number(json_member(line, "off_reasons"), &off_reasons);
-    outcome->off_reasons = (uint32_t)off_reasons;
     outcome->replay = read_replay(json_member(line, "replay"));
     read_remarks(json_member(line, "remarks"), remarks);
     for (size_t i = 0; i < RUN_COUNTS; i++) {
@@ -505,7 +500,6 @@ struct outcome outcome_of_death(const struct child_end *end,
 {
     struct failed_run *death = sim_calloc(1, sizeof *death);
     struct outcome outcome = {.failure = death,
-                              .off_reasons = OUTCOME_REASONS_UNKNOWN,
                               .replay.end = REPLAY_INTERRUPTED};
     struct sim_text how = {0};
     *death = failed_run_new();
@@ -549,9 +543,7 @@ struct outcome outcome_of_stop(const struct crash_record *record,
                               "steps; raise that limit, unless --trace shows a "
                               "flood of messages",
                               option));
-    return (struct outcome){.failure = stop,
-                            .off_reasons = OUTCOME_REASONS_UNKNOWN,
-                            .replay.end = REPLAY_INTERRUPTED};
+    return (struct outcome){.failure = stop, .replay.end = REPLAY_INTERRUPTED};
 }
 
 /* Only the repeat of a death has watched the static variables. */

@@ -30,9 +30,6 @@ struct outcome_metrics {
 /* The table for reading these metrics from JSON, and for merging them. */
 extern const struct field outcome_metric_fields[];
 
-/* The `off_reasons` of a death whose run was not repeated up to that death. */
-#define OUTCOME_REASONS_UNKNOWN UINT32_MAX
-
 /* One run's result. It is small, because a long sweep may buffer many. */
 struct outcome {
     uint64_t seed;
@@ -63,7 +60,6 @@ struct outcome {
     /* Mask of SIM_OFF_...: why checks of Raft's rules were off. It may be 0 if
      * the reasons are those of every run of this node type. */
     uint32_t rules_off;
-    uint32_t off_reasons; /* The same, always with those of the node type. */
     /* An unsynced folder whose new file survived a power failure, or "". */
     char unsynced_folder[64];
     /* Whether the nodes report no commit index and acknowledged no write. */

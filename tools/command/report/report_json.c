@@ -198,9 +198,6 @@ static void put_scope(struct sim_json_writer *json, const struct report *report)
         (!is_brief || scope.rules_off != scope_of(type).rules_off)) {
         scope_put_rules_off(json, &scope);
     }
-    if (is_brief) {
-        json_put_if_nonzero(json, "off_reasons", scope.rules_off);
-    }
 }
 
 static void put_coverage(struct sim_json_writer *json,
