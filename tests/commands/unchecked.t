@@ -238,11 +238,22 @@ So does a rise.
   $ raftsim sweep s.json --seeds 1..10 2>&1 | pick -o 'despite_faults was not checked in [1-9] runs'
   despite_faults was not checked in ? runs (glob)
 
-## A test names an expectation of --set that it could not check (all)
+## A test does not pass if no run could check an expectation of --set (all)
 
   $ build ''
-  $ raftsim test --runs required --node ./my.so --set expect.no_leaks=true 2>err | unwrap | pick -o 'key expect.no_leaks .some runs could not check it|PASSED'
-  key expect.no_leaks (some runs could not check it
+  $ check() { raftsim test --runs required --node ./my.so --set expect.no_leaks=true "$@" 2>err; }
+  $ verdict() { unwrap | pick -o 'No run could check /expect/no_leaks|(SHARD )?(PASSED|UNDECIDED)'; }
+  $ for shard in 1 2; do check --shard $shard/2 --json $shard.json | verdict; done; raftsim merge 1.json 2.json | verdict
+  SHARD PASSED
+  SHARD PASSED
+  No run could check /expect/no_leaks
+  UNDECIDED
+  [1]
+
+One run that checks it is enough, and a run on a single node cannot.
+
+  $ check --set expect.no_leaks=false --set expect.despite_faults=true | unwrap | pick -o 'key expect.despite_faults .some runs could not check it|PASSED'
+  key expect.despite_faults (some runs could not check it
   PASSED
   $ for setting in /expect/no_leaks=true 'expect={no_leaks:true}'; do
   >   raftsim test --runs 1 -q --node ./my.so --set $setting | pick -o '1 expectation of --set not always checked'

@@ -67,6 +67,18 @@ void strvec_remove(struct strvec *list, const char *string)
     *list = rest;
 }
 
+void strvec_intersect(struct strvec *list, const struct strvec *other)
+{
+    struct strvec rest = {0};
+    for (size_t i = 0; i < list->count; i++) {
+        if (strvec_has(other, list->items[i])) {
+            strvec_add(&rest, "%s", list->items[i]);
+        }
+    }
+    strvec_free(list);
+    *list = rest;
+}
+
 bool strvec_equal(const struct strvec *a, const struct strvec *b)
 {
     bool is_equal = a->count == b->count;

@@ -34,6 +34,9 @@ bool strvec_equal(const struct strvec *a, const struct strvec *b);
 /* Removes the string, if the list has it, and keeps the order of the others. */
 void strvec_remove(struct strvec *list, const char *string);
 
+/* Removes the strings that `other` does not have. */
+void strvec_intersect(struct strvec *list, const struct strvec *other);
+
 void strvec_sort(struct strvec *list); /* In the order of strcmp(). */
 
 void strvec_free(struct strvec *list); /* Leaves the list empty. */

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tools/command/cli/file_kind.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/runner/settings.h"
@@ -32,10 +33,11 @@ static bool is_shipped_file(const char *path)
     return is_below;
 }
 
-static bool is_shrunk(const cJSON *scenario)
+static bool is_shrunk(const cJSON *scenario, const struct input_text *written)
 {
     return json_member(scenario, "shrunk_with") != NULL ||
-           json_member(scenario, "needs_timing") != NULL;
+           json_member(scenario, "needs_timing") != NULL ||
+           file_kind_of(written->bytes, written->size) == FILE_SHRUNK;
 }
 
 struct demands demands_of(const char *path, const struct input_text *written,
@@ -46,28 +48,34 @@ struct demands demands_of(const char *path, const struct input_text *written,
         return (struct demands){.asked = NULL};
     }
 
-    struct demands demands = {.asked = tree_with(settings, written)};
-    if (is_shipped || is_shrunk(demands.asked)) {
+    struct demands demands = {
+        .asked = tree_with(settings, written),
+        .set = tree_with(settings, &(struct input_text){"{}", 2})};
+    if (is_shipped || is_shrunk(demands.asked, written)) {
         demands.given = tree_with(&(struct strvec){0}, written);
     }
     return demands;
 }
 
+static bool asks_something(const cJSON *value)
+{
+    /* With this one exception, false turns something off. */
+    return value != NULL && (!cJSON_IsFalse(value) ||
+                             strcmp(value->string, "expect_committed") == 0);
+}
+
 bool demands_have(const struct demands *demands, const char *pointer)
 {
     const cJSON *value = json_at_pointer(demands->asked, pointer);
-    /* With this one exception, false turns something off. */
-    bool asks_nothing =
-        value == NULL || (cJSON_IsFalse(value) &&
-                          strcmp(value->string, "expect_committed") != 0);
-    return !asks_nothing &&
-           !cJSON_Compare(value, json_at_pointer(demands->given, pointer),
-                          true);
+    const cJSON *given = json_at_pointer(demands->given, pointer);
+    return asks_something(json_at_pointer(demands->set, pointer)) ||
+           (asks_something(value) && !cJSON_Compare(value, given, true));
 }
 
 void demands_clear(struct demands *demands)
 {
     cJSON_Delete(demands->asked);
     cJSON_Delete(demands->given);
+    cJSON_Delete(demands->set);
     *demands = (struct demands){.asked = NULL};
 }

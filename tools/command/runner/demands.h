@@ -16,10 +16,12 @@
 struct demands {
     cJSON *asked; /* The scenario with the user's settings. */
     cJSON *given; /* The scenario without them, if raftsim has written it. */
+    /* The settings alone, if they are a scenario. They may repeat what is
+     * given, and a composed scenario takes them only once it is drawn. */
+    cJSON *set;
 };
 
-/* Returns the demands of the file at `path`, which has the text `written`. An
- * invalid scenario has none. */
+/* Returns the demands of the file at `path`, which has the text `written`. */
 struct demands demands_of(const char *path, const struct input_text *written,
                           const struct strvec *settings);
 

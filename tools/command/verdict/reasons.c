@@ -116,6 +116,11 @@ void test_add_why_undecided(struct sim_text *text,
                            "Repeat it with --trace - to see what the nodes "
                            "keep sending.");
         break;
+    case TEST_SET_UNEVALUATED:
+        sim_text_put(text, "No run could check ");
+        strvec_enumerate(text, &verdict->unevaluated_set);
+        sim_text_put(text, ", which --set asks for. 'raftsim run' says why.");
+        break;
     case TEST_IN_DOUBT:
         sim_text_put(text, decision_doubt(&verdict->decision));
         break;

@@ -279,6 +279,35 @@ static void note_unchecked_set(struct test *test,
     }
 }
 
+/* Keeps only those expectations of --set that this batch has not evaluated
+ * either. A run that a failure has ended tells nothing about them. */
+static void note_unevaluated_set(struct test *test,
+                                 const struct plan_batch *batch)
+{
+    uint64_t n_whole = 0;
+    for (size_t i = 0; i < batch->n_outcomes; i++) {
+        n_whole += !outcome_ends_early(&batch->outcomes[i]);
+    }
+    if (n_whole == 0) {
+        return;
+    }
+
+    struct strvec pointers = {0};
+    for (size_t i = 0; i < batch->remarks.count; i++) {
+        const struct remark_count *item = &batch->remarks.items[i];
+        if (item->kind == SIM_REMARK_UNDECIDED && item->seeds >= n_whole) {
+            strvec_add(&pointers, "%s", item->pointer);
+        }
+    }
+    if (test->has_whole_run) {
+        strvec_intersect(&test->verdict.unevaluated_set, &pointers);
+    } else {
+        strvec_add_all(&test->verdict.unevaluated_set, &pointers);
+    }
+    test->has_whole_run = true;
+    strvec_free(&pointers);
+}
+
 static bool awaits_attacks(const struct test_stage *stage)
 {
     return stage->attacks_at_once && test_has_first_attacks(stage->test);
@@ -293,6 +322,7 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
         batch->n_outcomes <= batch->seeds.last - batch->seeds.first;
     if (source->file == NULL) {
         note_unchecked_set(stage->test, &batch->remarks);
+        note_unevaluated_set(stage->test, batch);
     }
     for (size_t i = 0; i < batch->n_outcomes; i++) {
         bool goes_on = true;

@@ -233,6 +233,9 @@ why_incomplete(const struct test_verdict *verdict)
             return TEST_FOLLOW_UP_UNFINISHED;
         }
     }
+    if (verdict->unevaluated_set.count > 0 && verdict->shards.count == 1) {
+        return TEST_SET_UNEVALUATED;
+    }
     bool has_programs =
         (verdict->properties.listed & property_bit(SIM_CLIENT_PROGRAMS)) != 0;
     if ((!scope_tests_state(&verdict->scope) || has_programs) &&
@@ -284,6 +287,7 @@ void test_verdict_clear(struct test_verdict *verdict)
     strvec_free(&verdict->guesses);
     strvec_free(&verdict->set);
     strvec_free(&verdict->unchecked_set);
+    strvec_free(&verdict->unevaluated_set);
     strvec_free(&verdict->left_out);
     strvec_free(&verdict->missed_points);
     strvec_free(&verdict->reached_points);

@@ -70,6 +70,8 @@ struct test_verdict {
     struct strvec guesses;       /* What raftsim assumed about the node. */
     struct strvec set;           /* KEY=VALUE overrides (--set). */
     struct strvec unchecked_set; /* Expectations in `set` that a run skipped. */
+    /* JSON pointers of those that no run so far has evaluated. */
+    struct strvec unevaluated_set;
     struct strvec left_out;      /* Names of scenarios that `set` cannot fit. */
     /* Required scenarios of which no run has reached the point; and, while
      * shards are missing, those of which one has. */
@@ -197,6 +199,7 @@ enum test_undecided_reason {
     TEST_FOLLOW_UP_UNFINISHED, /* Some attacks were not made. */
     TEST_RUN_UNDECIDED,        /* A flood of messages ended a run. */
     TEST_SERVED_TOO_LATE, /* Most runs served no write before faults ended. */
+    TEST_SET_UNEVALUATED, /* No run evaluated an expectation of --set. */
     TEST_IN_DOUBT,        /* See decision_doubt(). */
     TEST_EMPTY_SHARD,     /* No run was made. */
 };

@@ -4,6 +4,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/remarks.h"
+#include "sim/check/checker.h"
 #include "sim/expect/listing.h"
 #include "sim/run/expectations.h"
 #include "tools/command/report/features.h"
@@ -30,7 +31,7 @@ struct unmet_needs run_remark_lacking(const struct run *run,
                                       struct sim_remarks *remarks)
 {
     struct unmet_needs all = {.features = 0};
-    if (run->demands->asked == NULL) {
+    if (run->demands->asked == NULL && run->demands->set == NULL) {
         return all;
     }
 
@@ -78,5 +79,12 @@ void run_remark_undecided(const struct run *run, const struct report *report,
             demands_have(run->demands, pointer)) {
             put_remark(remarks, SIM_REMARK_UNDECIDED, pointer, item->text);
         }
+    }
+
+    /* Each scenario asks for linearizability, whose search can give up. */
+    const char *property = sim_property_name(SIM_LINEARIZABILITY);
+    const struct sim_remark *found = sim_remarks_find(remarks, property);
+    if (found != NULL && found->kind == SIM_REMARK_NOT_CHECKED) {
+        remarks->items[found - remarks->items].kind = SIM_REMARK_UNDECIDED;
     }
 }
