@@ -33,7 +33,7 @@ each order without a program; here real threads make them.
 
 ## A vote that is saved before its term is found (all)
 
-  $ DEFECT=vote_saved_first run any_order.py test/files --portable --set workload.once=0% --set snapshots.every=1000 --seed 2
+  $ DEFECT=vote_saved_first run any_order.py test/files --portable --set workload.once=0% --set snapshots.every=1000 --seed 4
   FAILED: Durable before Acknowledged was violated
   [1]
 
