@@ -10,6 +10,7 @@ import os
 import shutil
 import signal
 import socket
+import subprocess
 import sys
 import unittest
 
@@ -103,6 +104,18 @@ class Users(Case):
             Cluster.wait(lambda: "another user" in first.stderr()
                          or first.process.poll() is not None, "it has read that")
         self.assertEqual(first.ask("PING"), "PONG")
+
+    def test_a_server_does_not_join_that_of_another_user(self):
+        os.chown(self.folder, OTHER, OTHER)
+        other = Server(shutil.copy(RAFTKV, self.folder), self.folder / "1")
+        self.addCleanup(other.start("--new", user=OTHER).end)
+        other.wait_until_it_leads()
+        joined = subprocess.run(
+            [RAFTKV, "serve", self.folder / "2", "--listen", f"127.0.0.2:{other.port}",
+             "--join", f"127.0.0.1:{other.port}"],
+            capture_output=True, text=True, timeout=60, check=False)
+        self.assertIn("another user", joined.stderr)
+        self.assertNotEqual(joined.returncode, 0)
 
 
 if __name__ == "__main__":

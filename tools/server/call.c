@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "tools/server/addresses.h"
+#include "tools/server/owner.h"
 
 /* This is longer than a server lets a client wait. */
 #define TIMEOUT_S 10
@@ -69,8 +70,8 @@ static bool receive(int file, struct buffer *reply)
     return !is_error;
 }
 
-bool call_server(const char *address, struct buffer *reply, const char *format,
-                 ...)
+bool call_server(const char *address, enum call_trust trust,
+                 struct buffer *reply, const char *format, ...)
 {
     char request[512];
     va_list arguments;
@@ -96,6 +97,13 @@ bool call_server(const char *address, struct buffer *reply, const char *format,
         write(file, request, (size_t)size) == (ssize_t)size &&
         write(file, "\r\n", 2) == 2;
     done = done ? receive(file, reply) : fail(reply, strerror(errno));
+    const char *doubt =
+        done && trust == CALL_OWN_USER ? owner_check(file) : NULL;
+    if (doubt != NULL) {
+        char error[256];
+        snprintf(error, sizeof error, "ERR %s", doubt);
+        done = fail(reply, error);
+    }
     close(file);
     return done;
 }

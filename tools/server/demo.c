@@ -53,7 +53,8 @@ static bool await_reply(pid_t child, int i, const sigset_t *signals)
         int number = sigtimedwait(signals, NULL, &pause);
         runs = number != SIGINT && number != SIGTERM &&
                waitpid(child, NULL, WNOHANG) == 0;
-        replies = runs && call_server(addresses[i], &reply, "GET x");
+        replies =
+            runs && call_server(addresses[i], CALL_ANY_USER, &reply, "GET x");
     }
     buffer_free(&reply);
     return replies;

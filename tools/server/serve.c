@@ -103,17 +103,19 @@ static bool found_cluster(struct folder *folder, struct table_content *content)
 
 /* Asks the cluster for the server's number until it answers. Returns false if
  * it refuses. */
-static bool ask_for_id(struct table_metadata *metadata, const char *address)
+static bool ask_for_id(struct table_metadata *metadata, const char *address,
+                       enum call_trust trust)
 {
     struct buffer reply = {0};
     bool has_said = false;
     bool done = false;
     while (!done) {
-        done = call_server(address, &reply, "RAFTKV CLUSTER");
+        done = call_server(address, trust, &reply, "RAFTKV CLUSTER");
         if (done) {
             metadata->cluster = strtoull((const char *)reply.bytes, NULL, 10);
-            done = call_server(address, &reply, "RAFTKV JOIN %s %" PRIu64,
-                               metadata->address, metadata->identity);
+            done =
+                call_server(address, trust, &reply, "RAFTKV JOIN %s %" PRIu64,
+                            metadata->address, metadata->identity);
         }
         bool is_refused =
             !done && strncmp((const char *)reply.bytes, "ERR ", 4) == 0;
@@ -135,10 +137,10 @@ static bool ask_for_id(struct table_metadata *metadata, const char *address)
 
 /* Joins a cluster. It saves first, so that asking again gives the same id. */
 static bool join(struct folder *folder, struct table_content *content,
-                 const char *address)
+                 const char *address, enum call_trust trust)
 {
     return save_folder(folder, content) &&
-           ask_for_id(&content->metadata, address) &&
+           ask_for_id(&content->metadata, address, trust) &&
            save_folder(folder, content);
 }
 
@@ -184,7 +186,9 @@ static int prepare(struct folder *folder, const struct options *options,
         }
         content.metadata.cluster = drawn[1];
         code = (options->is_new ? found_cluster(folder, &content)
-                                : join(folder, &content, options->join))
+                                : join(folder, &content, options->join,
+                                       options->trusts_network ? CALL_ANY_USER
+                                                               : CALL_OWN_USER))
                    ? 0
                    : 1;
     }

@@ -25,7 +25,7 @@ static void print_server(const char *id, const char *address, const char *kind)
     static const char *const names[] = {
         "role", "term", "commit_index", "applied_index", "process_id", "disk"};
     struct buffer info = {0};
-    if (!call_server(address, &info, "INFO")) {
+    if (!call_server(address, CALL_ANY_USER, &info, "INFO")) {
         printf("%6s  %-21s  %-8s  no answer: %s\n", id, address, kind,
                (const char *)info.bytes);
         buffer_free(&info);
@@ -51,7 +51,7 @@ int command_status(int argc, char **argv)
     if (options_check_address(address) != 0) {
         return 2;
     }
-    if (!call_server(address, &info, "INFO")) {
+    if (!call_server(address, CALL_ANY_USER, &info, "INFO")) {
         fprintf(stderr, "raftkv: %s: %s\n", address, (const char *)info.bytes);
         return 1;
     }
@@ -86,7 +86,8 @@ int command_remove(int argc, char **argv)
     if (options_check_address(address) != 0) {
         return 2;
     }
-    if (!call_server(address, &reply, "RAFTKV REMOVE %" PRIu64, id)) {
+    if (!call_server(address, CALL_ANY_USER, &reply, "RAFTKV REMOVE %" PRIu64,
+                     id)) {
         fprintf(stderr, "raftkv: %s\n", (const char *)reply.bytes);
         return 1;
     }
