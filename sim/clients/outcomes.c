@@ -18,6 +18,13 @@ void sim_outcomes_add_attempt(struct sim_outcomes *outcomes,
     SIM_PUSH(outcomes->open, outcomes->n_open, outcomes->capacity, attempt);
 }
 
+static void add_success(struct sim_successes *successes,
+                        const struct sim_attempt *attempt, uint64_t now_us)
+{
+    successes->sent_us = sim_max(successes->sent_us, attempt->sent_us);
+    successes->answered_us = now_us;
+}
+
 void sim_outcomes_add_reply(struct sim_outcomes *outcomes,
                             const struct sim_reply *reply, uint64_t now_us)
 {
@@ -35,9 +42,10 @@ void sim_outcomes_add_reply(struct sim_outcomes *outcomes,
     }
     outcomes->active_us = now_us;
     if (reply->answer == SIM_ANSWER_DONE) {
-        outcomes->last_success_us = now_us;
-        outcomes->succeeded_us =
-            sim_max(outcomes->succeeded_us, attempt->sent_us);
+        add_success(&outcomes->of_all, attempt, now_us);
+        if (attempt->is_command) {
+            add_success(&outcomes->of_commands, attempt, now_us);
+        }
     }
     SIM_REMOVE(outcomes->open, outcomes->n_open, end - 1, 1);
 }

@@ -19,14 +19,18 @@ struct sim_attempt {
     uint64_t unknown_us; /* When it got SIM_ANSWER_UNKNOWN, or SIM_NEVER. */
 };
 
+struct sim_successes {
+    uint64_t sent_us;     /* When the latest that has succeeded was sent. */
+    uint64_t answered_us; /* When one has last succeeded. */
+};
+
 /* All zero at first. The owner frees `open`. */
 struct sim_outcomes {
     struct sim_attempt *open; /* Those without a clear answer, oldest first. */
     size_t n_open, capacity;
     uint64_t n_attempts;
     uint64_t active_us;    /* When the latest was sent or clearly answered. */
-    uint64_t succeeded_us; /* When the latest that has succeeded was sent. */
-    uint64_t last_success_us; /* When one has last succeeded. */
+    struct sim_successes of_all, of_commands;
 };
 
 /* Lets the clients fill in `outcomes`, which must outlive them. The attempts of

@@ -75,16 +75,21 @@ static uint64_t idle_from_us(const struct sim_losses *losses,
 
 /* Returns the time before which a request without an answer is overdue. */
 static uint64_t overdue_before_us(const struct sim_losses *losses,
-                                  const struct sim_cluster *cluster)
+                                  const struct sim_cluster *cluster,
+                                  bool is_command)
 {
     const struct sim_outcomes *outcomes = &losses->outcomes;
     if (idle_from_us(losses, cluster) <= cluster->now_us) {
-        return outcomes->succeeded_us;
+        return outcomes->of_all.sent_us;
     }
-    /* A cluster that works through a backlog has had a success meanwhile. */
-    return outcomes->last_success_us < losses->ended_us
+
+    /* A cluster that works through a backlog has had a success meanwhile. A
+     * read outside the log overtakes the commands, so it does not count. */
+    const struct sim_successes *successes =
+        is_command ? &outcomes->of_commands : &outcomes->of_all;
+    return successes->answered_us < losses->ended_us
                ? losses->ended_us
-               : sim_min(outcomes->succeeded_us, losses->ended_us);
+               : sim_min(successes->sent_us, losses->ended_us);
 }
 
 static bool is_lost(const struct sim_losses *losses,
@@ -92,7 +97,8 @@ static bool is_lost(const struct sim_losses *losses,
                     const struct sim_attempt *attempt)
 {
     if (attempt->sent_us < counts_from_us(losses, cluster) ||
-        attempt->sent_us >= overdue_before_us(losses, cluster)) {
+        attempt->sent_us >=
+            overdue_before_us(losses, cluster, attempt->is_command)) {
         return false;
     }
     if (attempt->is_command) {
@@ -128,7 +134,7 @@ static void report(const struct sim_losses *losses,
         " of %s. If that was a refusal, the node has to report it as one. A "
         "Raft that drops requests on purpose can declare drops_requests.",
         cluster->leader, sim_seconds(losses->since_us).text,
-        attempt->sent_us < losses->outcomes.succeeded_us
+        attempt->sent_us < losses->outcomes.of_all.sent_us
             ? ", and later requests have succeeded"
             : "",
         n_lost, sim_count(losses->n_checked, "request").text);
@@ -175,7 +181,9 @@ static void check_attempts(struct sim_losses *losses,
     if (first != NULL) {
         report(losses, progress, first, n_lost);
     } else if (idle_from_us(losses, cluster) > cluster->now_us &&
-               overdue_before_us(losses, cluster) < losses->ended_us) {
+               sim_min(overdue_before_us(losses, cluster, true),
+                       overdue_before_us(losses, cluster, false)) <
+                   losses->ended_us) {
         losses->why_unchecked = "the cluster was still working through the "
                                 "clients' requests; lower the load";
         losses->n_checked = 0;
