@@ -21,6 +21,9 @@ Exceptions that end a task, a future or a callback of a Raft in Python, and that
   $ echo 'tasks = [asyncio.create_task(fail()), asyncio.create_task(asyncio.sleep(999))]' | beside
   the program crashed: KeyError in work.py:3
   [3]
+  $ echo 'tasks = [asyncio.create_task(fail()), asyncio.create_task(asyncio.sleep(999))]; tasks[1].add_done_callback(kept.append)' | beside
+  the program crashed: KeyError in work.py:3
+  [3]
   $ echo 'asyncio.get_running_loop().set_exception_handler(lambda *_: None); await asyncio.sleep(5); asyncio.create_task(fail())' | beside
   the program crashed: KeyError in work.py:3
   [3]
@@ -31,6 +34,8 @@ Exceptions that end a task, a future or a callback of a Raft in Python, and that
   $ echo "task = asyncio.create_task(fail()); await asyncio.sleep(3); $reads" | beside
   AS EXPECTED
   $ echo "task = asyncio.create_task(fail()); await asyncio.create_task(asyncio.sleep(20)); $reads" | beside
+  AS EXPECTED
+  $ echo "task = asyncio.create_task(fail()); await asyncio.wait_for(asyncio.create_task(asyncio.sleep(20)), 30); $reads" | beside
   AS EXPECTED
   $ echo "task = asyncio.create_task(fail()); await asyncio.sleep(0.1); [time.sleep(1) for _ in range(20)]; $reads" | beside
   AS EXPECTED

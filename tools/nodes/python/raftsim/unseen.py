@@ -49,6 +49,14 @@ def is_held_up(loop: Any) -> bool:
                 or loop._scheduled and loop._scheduled[0].when() < now)
 
 
+def wakes_a_task(callback: Any) -> bool:
+    """Returns whether a future's callback is one by which asyncio awaits that future. The
+    Raft's own, such as `tasks.discard`, are not."""
+    function = getattr(callback, "func", callback)  # of a functools.partial
+    return (hasattr(getattr(function, "__self__", None), "get_coro")
+            or (getattr(function, "__module__", None) or "").startswith("asyncio."))
+
+
 class Watch:
     """A future that has failed or may fail. Its methods get the future, or None once
     that is freed."""
@@ -90,7 +98,8 @@ class LoopWatch(Watch):
 
     def is_awaited(self) -> bool:
         future = self.future()
-        return future is not None and not future.done() and bool(future._callbacks)
+        return future is not None and not future.done() and any(
+            wakes_a_task(callback) for callback, _ in future._callbacks or [])
 
     def report(self, future: Any) -> None:
         self.handle(future, future.exception())
