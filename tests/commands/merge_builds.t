@@ -27,6 +27,12 @@ A report without the name fits any build, and does not join two of them.
   another build
   [2]
 
+## No folder makes an adapter look like a library of the system (all)
+
+  $ build a/libraft/build-asan ''; build b/libraft/build-asan "$harmless"; mixes libraft/build-asan/my.so
+  another build
+  [2]
+
 ## A shared library of the adapter belongs to the build (all)
 
   $ split() { (cd "$1"; cc -shared -fPIC my_raft.c -o libmine.so

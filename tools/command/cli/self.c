@@ -1,5 +1,6 @@
 #include "tools/command/cli/self.h"
 
+#include <fcntl.h>
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
@@ -25,6 +26,11 @@ char *self_path(const char *program)
         at = at[size] == ':' ? at + size + 1 : NULL;
     }
     return sim_strdup(program);
+}
+
+int self_open(void)
+{
+    return open("/proc/self/exe", O_RDONLY | O_CLOEXEC);
 }
 
 char *self_sibling_path(const char *name)

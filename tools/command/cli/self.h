@@ -15,6 +15,9 @@ char *self_sibling_path(const char *name);
  * there, as after a move, and otherwise `path` itself. */
 char *self_installed(const char *path);
 
+/* Opens this program's file for reading. Returns the descriptor, or -1. */
+int self_open(void);
+
 /* Returns the commit that this program was built from, such as "5ee597cd", to
  * be freed. It is "" if that is unknown, as for a copy of the program alone.
  * Reports leave it out, so that equal runs give equal bytes in each build of a

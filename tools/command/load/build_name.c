@@ -19,11 +19,12 @@
 #include "tools/command/program/program.h"
 
 /* Loaded files that belong to the machine, and not to the Raft. */
-static const char *const system_files[] = {
-    "/lib*.so*",       "/usr/lib*.so*",      "*/ld-linux*",
-    "*/lib[cmz].so*",  "*/libcjson.so*",     "*/libgcc_s.so*",
-    "*/libstdc++.so*", "*/libc++*.so*",      "*/lib*san*.so*",
-    "*-packages/_*",   "*/sitecustomize.py", "*/usercustomize.py",
+static const char *const system_folders[] = {"/lib/", "/lib64/", "/usr/lib/",
+                                             "/usr/lib64/"};
+static const char *const system_names[] = {
+    "ld-linux*",     "lib[cmz].so*",     "libcjson.so*",     "libgcc_s.so*",
+    "libstdc++.so*", "libc++*.so*",      "lib[alt]san.so*",  "libubsan.so*",
+    "libclang_rt.*", "sitecustomize.py", "usercustomize.py",
 };
 
 static bool matches(const char *pattern, const char *path)
@@ -33,12 +34,19 @@ static bool matches(const char *pattern, const char *path)
 
 static bool is_of_system(const char *path)
 {
-    for (size_t i = 0; i < sizeof system_files / sizeof *system_files; i++) {
-        if (matches(system_files[i], path)) {
-            return true;
-        }
+    const char *slash = strrchr(path, '/');
+    const char *name = slash != NULL ? slash + 1 : path;
+    bool is = matches("*-packages/_*", path);
+    for (size_t i = 0; i < sizeof system_folders / sizeof *system_folders;
+         i++) {
+        is |=
+            strncmp(path, system_folders[i], strlen(system_folders[i])) == 0 &&
+            matches("*.so*", name);
     }
-    return false;
+    for (size_t i = 0; i < sizeof system_names / sizeof *system_names; i++) {
+        is |= matches(system_names[i], name);
+    }
+    return is;
 }
 
 /* --- the hash of a file --------------------------------------------------- */
@@ -73,12 +81,11 @@ static bool add_machine_code(struct sim_hash *hash, const uint8_t *bytes,
     return true;
 }
 
-/* Returns 0 for a file that is empty or cannot be read. */
-static uint64_t hash_file(const char *path)
+/* Closes the file. Returns 0 if that is -1, is empty or cannot be read. */
+static uint64_t hash_opened(int file)
 {
     struct sim_hash hash = {0};
     struct stat status;
-    int file = open(path, O_RDONLY | O_CLOEXEC);
     if (file < 0) {
         return 0;
     }
@@ -94,6 +101,11 @@ static uint64_t hash_file(const char *path)
     }
     munmap(bytes, size);
     return sim_hash_value(&hash);
+}
+
+static uint64_t hash_file(const char *path)
+{
+    return hash_opened(open(path, O_RDONLY | O_CLOEXEC));
 }
 
 /* A program in Go has paths in its code, so its kit leaves a digest of the
@@ -193,7 +205,7 @@ static uint64_t name_of_raftsim(void)
 {
     char *revision = self_revision();
     uint64_t name = revision[0] == '\0' || matches("*-dirty", revision)
-                        ? hash_file("/proc/self/exe")
+                        ? hash_opened(self_open())
                         : sim_hash_of(revision, strlen(revision));
     free(revision);
     return name;
