@@ -59,6 +59,14 @@ A shrunk scenario stays after its saved failure has been removed.
   2
   2
 
+So do two in one function.
+
+  $ for line in 'raft->role = CANDIDATE' 'count_vote(raft, raft->config.me)'; do
+  >   build . "s/^    $line;/& *(volatile int *)0 = 0;/"; raftsim sweep s.json --seeds 1..1 -j 1 --node ./my.so &>out; files
+  > done
+  3
+  4
+
 ## A page keeps its name
 
   $ [ -z "$(left_out view)" ] || exit 80

@@ -173,8 +173,10 @@ static bool has_same_failure(const char *path, const char *scenario,
     struct saved saved = read_saved(path);
     uint64_t saved_hash =
         saved.hash != NULL ? strtoull(saved.hash, NULL, 16) : 0;
+    /* Only its line tells a crash from another one in the same function. */
     bool has = fails_alike(&saved, scenario, failure) &&
-               (saved_hash == hash || !needs_same_run(failure));
+               (saved_hash == hash || !needs_same_run(failure)) &&
+               failure_equal(&saved.failure, failure);
     clear_saved(&saved);
     return has;
 }
