@@ -68,8 +68,7 @@ static const char *why_no_faults(const struct sim_simulation *simulation)
                "apart, and a correct Raft may need longer to repair them";
     }
     if (simulation->partial.state == SIM_PARTIAL_COMMITTED) {
-        return "raftsim healed the partial partition after one commit; a "
-               "correct Raft with these settings need not do more in it";
+        return NULL;
     }
     return simulation->progress.has_healed_instead
                ? "raftsim healed the faults; a correct Raft with these "
@@ -157,6 +156,12 @@ static void add_progress(struct sim_text *text,
 static void add_faults(struct sim_text *text,
                        const struct sim_simulation *simulation)
 {
+    if (simulation->partial.state == SIM_PARTIAL_COMMITTED) {
+        sim_text_put(text, "raftsim healed the partial partition after one "
+                           "commit; a correct Raft with these settings need "
+                           "not do more in it");
+        return;
+    }
     sim_text_put(text, "the last wait succeeded with ");
     sim_tolerance_add_faults(text, &simulation->progress.tolerance);
 }

@@ -198,3 +198,24 @@ It may do without a default, an optional step, and the keys of a shipped scenari
   $ drops 'len(self.log) > 5'
   loses_no_request MISSED
   [1]
+
+## Writes that wait behind a backlog are not lost, although reads overtake them (all)
+
+  $ echo '{"duration": "6s", "disk": {"fsync": "100ms"}, "network": {"delay": "5ms"}, "expect": {"loses_no_request": true},
+  >   "raft": {"max_entries_per_message": 1, "lease_reads": true, "election_timeout": ["300ms", "600ms"]},
+  >   "workload": {"clients": 100, "timeout": "100ms", "operations": {"set": 1, "read_lease": 1}}}' >s.json
+  $ verdict run s.json
+  UNDECIDED 1
+
+## A setting counts in a composed scenario and in a test, and so does the user's own need (all)
+
+  $ build ''; verdict sweep test/composed --portable --seeds 1..2 --node ./my.so --set expect.no_leaks=true
+  UNDECIDED 1
+  $ refused raftsim test --runs 1 --node ./my.so --set snapshots.every=10
+  raftsim: --set: /snapshots needs a feature that this Raft lacks; declare it, or leave out that setting
+  $ scenario '"other_rafts": {"need": ["snapshots"]}' >needs.json; scenario >plain.json
+  $ raftsim run needs.json plain.json -q --node ./my.so >out
+  [1]
+  $ scenario '"expect": {"no_leaks": true}' >leaks.json
+  $ raftsim compare leaks.json --seeds 1..1 --node builtin --node ./my.so | pick '^leaks' | squeeze | sed -n 1p
+  leaks.json not tested not tested

@@ -58,7 +58,7 @@ Commands of any length under the native kit, and a log in a mapped file. Most ca
   $ rm single; cc -pthread -I"$(raftsim --includedir)" numbers.c -o single
   $ settings '' '"max_command_length": 14'; verdict calm.json
   AS EXPECTED
-  $ verdict calm.json --set workload.sessions=true
+  $ verdict calm.json --set workload.sessions=true --portable
   AS EXPECTED
 
 ## A Raft that cuts commands is told the length (all)

@@ -45,7 +45,8 @@ A test names the relations that none of its runs has reached.
 
 ## In a partial partition, each Raft is held to what its settings guarantee
 
-With both settings, the majority has to work. With neither, it has to commit once. With pre-vote alone, it may stall.
+With both settings, the majority has to work. With neither, it has to commit once. With pre-vote alone, it may stall,
+which leaves the run undecided.
 
   $ bridge
   AS EXPECTED
@@ -57,7 +58,7 @@ With both settings, the majority has to work. With neither, it has to commit onc
   AS EXPECTED
   $ bridge --set raft.check_quorum=false
   kept its followers
-  AS EXPECTED
+  [1]
 
 A failure of such a run repeats, and `--strict` does not accept the stall.
 

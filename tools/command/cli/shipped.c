@@ -102,7 +102,17 @@ static const char *below_folder(const char *path)
 
 bool shipped_has(const char *path)
 {
-    return below_folder(path) != NULL;
+    char *folder = shipped_folder();
+    char *real_folder = realpath(folder, NULL);
+    char *real_path = realpath(path, NULL);
+    size_t size = real_folder != NULL ? strlen(real_folder) : 0;
+    bool is_below = size > 0 && real_path != NULL &&
+                    strncmp(real_path, real_folder, size) == 0 &&
+                    real_path[size] == '/';
+    free(real_path);
+    free(real_folder);
+    free(folder);
+    return is_below;
 }
 
 char *shipped_operand(const char *path)

@@ -407,9 +407,9 @@ static enum outcome_line read_line(const cJSON *line, struct outcome *outcome,
         }
     }
     outcome->is_not_tested = strcmp(verdict, "not_tested") == 0;
+    outcome->is_not_evaluated = strcmp(verdict, "not_evaluated") == 0;
     if (strcmp(verdict, "as_expected") == 0 || outcome->is_not_tested ||
-        strcmp(verdict, "not_evaluated") == 0 ||
-        strcmp(verdict, "allowed") == 0) {
+        outcome->is_not_evaluated || strcmp(verdict, "allowed") == 0) {
         return OUTCOME_RESULT;
     }
     outcome->failure = sim_calloc(1, sizeof *outcome->failure);

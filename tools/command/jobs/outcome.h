@@ -57,6 +57,7 @@ struct outcome {
     uint32_t lacks;          /* Those that the scenario requires. */
     uint32_t lacks_optional; /* Those that it can do without. */
     bool is_not_tested;      /* It was safe, but lacked what it needs. */
+    bool is_not_evaluated;   /* It did not check all that the user has asked. */
     /* Mask of SIM_OFF_...: why checks of Raft's rules were off. It may be 0 if
      * the reasons are those of every run of this node type. */
     uint32_t rules_off;

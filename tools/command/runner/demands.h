@@ -9,6 +9,7 @@
 #include <cjson/cJSON.h>
 #include <stdbool.h>
 
+#include "sim/node.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/strvec.h"
 
@@ -25,8 +26,16 @@ struct demands {
 struct demands demands_of(const char *path, const struct input_text *written,
                           const struct strvec *settings);
 
+/* Returns whether the user may have stated anything. */
+bool demands_exist(const struct demands *demands);
+
 /* Returns whether the user has stated the value at this JSON pointer. */
 bool demands_have(const struct demands *demands, const char *pointer);
+
+/* Returns the JSON pointers of the settings whose features the node lacks. The
+ * caller frees them. */
+struct strvec demands_lacking_settings(const struct strvec *settings,
+                                       const struct sim_node_type *type);
 
 void demands_clear(struct demands *demands);
 

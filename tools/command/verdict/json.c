@@ -34,6 +34,7 @@ const struct field test_verdict_fields[] = {
     {"unchecked_set", FIELD_STRINGS, AT(unchecked_set), FIELD_IF_SET,
      .merge = FIELD_GUESSES},
     {"unevaluated_set", FIELD_STRINGS, AT(unevaluated_set), FIELD_IF_SET},
+    {"whole_run", FIELD_FLAG, AT(has_whole_run), FIELD_IF_SET},
     {"left_out", FIELD_STRINGS, AT(left_out), FIELD_IF_SET},
     {"missed_points", FIELD_STRINGS, AT(missed_points), FIELD_IF_SET},
     {"reached_points", FIELD_STRINGS, AT(reached_points), FIELD_IF_SET},

@@ -71,7 +71,9 @@ bool test_verdict_merge(struct test_verdict *verdict,
     }
     merge_points(verdict, other);
     field_rows_merge(test_verdict_fields, verdict, other);
-    strvec_intersect(&verdict->unevaluated_set, &other->unevaluated_set);
+    if (other->has_whole_run) {
+        test_keep_unevaluated(verdict, &other->unevaluated_set);
+    }
     property_counts_add(&verdict->properties, &other->properties);
     lines_add(&verdict->lines, &other->lines);
     test_pairs_merge(&verdict->pairs, &other->pairs);

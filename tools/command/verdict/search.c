@@ -11,6 +11,7 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/program/program.h"
+#include "tools/command/runner/demands.h"
 #include "tools/command/runner/request.h"
 #include "tools/command/runner/settings.h"
 #include "tools/command/runner/smoke.h"
@@ -176,6 +177,19 @@ static bool check_settings(const struct test *test)
         return complain(
             "--set only_rule would end runs before their harm shows, so a test "
             "does not take it; use 'raftsim sweep'");
+    }
+
+    struct strvec lacking =
+        demands_lacking_settings(&test->request.set, test->type);
+    for (size_t i = 0; i < lacking.count; i++) {
+        complain("--set: %s needs a feature that this Raft lacks; declare it, "
+                 "or leave out that setting",
+                 lacking.items[i]);
+    }
+    bool lacks_feature = lacking.count > 0;
+    strvec_free(&lacking);
+    if (lacks_feature) {
+        return false;
     }
 
     size_t first_unfit = 0;

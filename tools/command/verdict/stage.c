@@ -299,12 +299,7 @@ static void note_unevaluated_set(struct test *test,
             strvec_add(&pointers, "%s", item->pointer);
         }
     }
-    if (test->has_whole_run) {
-        strvec_intersect(&test->verdict.unevaluated_set, &pointers);
-    } else {
-        strvec_add_all(&test->verdict.unevaluated_set, &pointers);
-    }
-    test->has_whole_run = true;
+    test_keep_unevaluated(&test->verdict, &pointers);
     strvec_free(&pointers);
 }
 
@@ -320,7 +315,7 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
     const struct test_source *source = &stage->sources[batch->item];
     stage->has_cut_batch |=
         batch->n_outcomes <= batch->seeds.last - batch->seeds.first;
-    if (source->file == NULL) {
+    if (stage->items[batch->item].request.set.count > 0) {
         note_unchecked_set(stage->test, &batch->remarks);
         note_unevaluated_set(stage->test, batch);
     }

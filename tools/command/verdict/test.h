@@ -57,7 +57,6 @@ struct test {
     uint64_t n_steps;        /* Steps of all runs so far. */
     uint64_t probed_timeout_us; /* The shortest election timeout, or 0. */
     bool has_told_pace;         /* Whether the user knows that they are slow. */
-    bool has_whole_run;         /* Whether a run has reached its end. */
     bool is_past_floor;         /* Whether the required runs are over. */
     struct test_plan plan;      /* The scenarios and seeds to run. */
     struct scratch scratch;     /* Temporary files. */

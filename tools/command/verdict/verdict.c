@@ -33,6 +33,17 @@ void test_verdict_omit(struct test_verdict *verdict, uint32_t topic,
         (struct test_omitted){topic, sim_phrase("%s", scenario), reason};
 }
 
+void test_keep_unevaluated(struct test_verdict *verdict,
+                           const struct strvec *pointers)
+{
+    if (verdict->has_whole_run) {
+        strvec_intersect(&verdict->unevaluated_set, pointers);
+    } else {
+        strvec_add_all(&verdict->unevaluated_set, pointers);
+    }
+    verdict->has_whole_run = true;
+}
+
 bool test_omits(const struct test_verdict *verdict, uint32_t topic,
                 enum test_omission reason)
 {

@@ -72,6 +72,7 @@ struct test_verdict {
     struct strvec unchecked_set; /* Expectations in `set` that a run skipped. */
     /* JSON pointers of those that no run so far has evaluated. */
     struct strvec unevaluated_set;
+    bool has_whole_run;          /* A run with `set` has reached its end. */
     struct strvec left_out;      /* Names of scenarios that `set` cannot fit. */
     /* Required scenarios of which no run has reached the point; and, while
      * shards are missing, those of which one has. */
@@ -120,6 +121,11 @@ extern const struct test_label test_property_labels[TEST_PROPERTY_RESULTS];
 /* Records that the plan leaves a scenario out. */
 void test_verdict_omit(struct test_verdict *verdict, uint32_t topic,
                        const char *scenario, enum test_omission reason);
+
+/* Notes further runs that have reached their end. None of them has evaluated
+ * the expectations at these pointers. */
+void test_keep_unevaluated(struct test_verdict *verdict,
+                           const struct strvec *pointers);
 
 /* Adds the shards of `other`, read from `path`, and takes its findings. Returns
  * false, after printing why, if the two verdicts do not belong together. */

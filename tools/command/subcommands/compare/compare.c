@@ -42,7 +42,7 @@ static enum compare_end end_of(const struct outcome *outcome)
 {
     switch (outcome_type(outcome)) {
     case FAILURE_NONE:
-        if (outcome->is_not_tested) {
+        if (outcome->is_not_tested || outcome->is_not_evaluated) {
             return COMPARE_LACKS;
         }
         break;
@@ -87,12 +87,13 @@ static void note(struct compare *compare, const struct plan_batch *batch,
         if (outcome->failure != NULL) {
             failed_run_free(&cell->failure);
             cell->failure = failed_run_copy(outcome->failure);
-        } else if (outcome->is_not_tested) {
+        } else if (end == COMPARE_LACKS) {
             const char *need = remark_counts_unmet_need(&batch->remarks);
             failed_run_free(&cell->failure);
             cell->failure = outcome_summary(outcome);
             free(cell->failure.problem);
-            cell->failure.problem = sim_strdup(need != NULL ? need : "");
+            cell->failure.problem =
+                sim_strdup(need != NULL ? need : REMARK_COUNTS_UNDECIDED);
         }
     }
     cell->n_worst += end == cell->worst ? 1 : 0;

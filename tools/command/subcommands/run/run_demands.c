@@ -31,7 +31,7 @@ struct unmet_needs run_remark_lacking(const struct run *run,
                                       struct sim_remarks *remarks)
 {
     struct unmet_needs all = {.features = 0};
-    if (run->demands->asked == NULL && run->demands->set == NULL) {
+    if (!demands_exist(run->demands)) {
         return all;
     }
 

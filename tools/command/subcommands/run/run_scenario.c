@@ -112,8 +112,9 @@ static void remark_unmet_needs(struct unmet_needs needs,
 {
     if (unmet_needs_any(needs)) {
         char *text = features_describe_needs(needs);
-        sim_remarks_add(remarks, SIM_REMARK_MISSED, OTHER_RAFTS_NEED_POINTER,
-                        "%s, so only safety was checked", text);
+        sim_remarks_add(
+            remarks, needs.is_demanded ? SIM_REMARK_LACKING : SIM_REMARK_MISSED,
+            OTHER_RAFTS_NEED_POINTER, "%s, so only safety was checked", text);
         free(text);
     }
 }
@@ -198,7 +199,7 @@ static bool make_run(struct run *run, struct one_run *one)
     struct report *report = &one->report;
     struct runner_options options = one->options;
     options.remarks = &one->remarks;
-    bool lists = report->expectations != NULL || run->demands->asked != NULL;
+    bool lists = report->expectations != NULL || demands_exist(run->demands);
     options.expectations = lists ? &one->expectations : NULL;
     options.samples = report->samples != NULL ? &one->samples : NULL;
     if (run->mode.output == RUN_PRINT_SCREEN && !run->request.quiet) {
@@ -325,6 +326,8 @@ static void remark_omissions(const struct run *run, struct one_run *one,
     struct report *report = &one->report;
     struct unmet_needs *needs = &report->unmet_needs;
     *needs = other_rafts_unmet(text, one->options.simulation.node_type);
+    needs->is_demanded = unmet_needs_any(*needs) &&
+                         demands_have(run->demands, OTHER_RAFTS_NEED_POINTER);
     remark_unmet_needs(*needs, &one->remarks);
     bool is_as_written = !unmet_needs_any(*needs) &&
                          sim_remarks_find(run->changes, "/" OTHER_RAFTS_KEY
