@@ -153,7 +153,9 @@ class OddFiles(unittest.TestCase):
             with self.subTest(command=command):
                 code, text = self.raftsim(command.format("huge.json"))
                 self.assertEqual(code, 2)
-                limit = SCENARIO_TOO_LARGE if kind == "scenario" else TOO_LARGE
+                # `explain` takes a file for a scenario unless it begins as a failure.
+                is_scenario = kind == "scenario" or command.startswith("explain")
+                limit = SCENARIO_TOO_LARGE if is_scenario else TOO_LARGE
                 self.assertIn(f"huge.json: {limit}", text)
 
     def test_each_reader_of_scenarios_limits_their_values(self):

@@ -26,8 +26,8 @@ The benchmark of the search, and its corpus.
   $ twice >first; twice | cmp - first; pick -o 'new finds 2' <first; wc -l <new.jsonl
   new finds 2
   2
-  $ pick -o '"changed": .*' <new.jsonl | uniq
-  "changed": ["on_request_vote"]}
+  $ pick -o '"changed": [^]]*.' <new.jsonl | uniq
+  "changed": ["on_request_vote"]
   $ benchmark new=/bin/true
   'new' has results of another build; choose a new label
   [1]

@@ -241,6 +241,11 @@ enum finding_standing baseline_judge_rate(const struct baseline *baseline,
 {
     const struct baseline_entry *entry = entry_of(baseline, finding);
     assert(entry != NULL);
+    /* Its release has not counted the runs that only broke a rule. */
+    if (entry->is_of_format_1 && finding->result == TEST_DEVIATES &&
+        baseline_find_check(entry, finding) == NULL) {
+        return STANDING_KNOWN;
+    }
 
     struct rates_stratum *strata = count_finished(baseline, findings, topics);
     for (size_t i = 0; i < baseline->n_entries; i++) {
