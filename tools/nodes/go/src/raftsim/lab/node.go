@@ -265,6 +265,10 @@ const withoutOwnVote = "without its own vote"
 // election.
 func (n *node) call(to int, method string, args, reply interface{}) bool {
 	m := n.request(method, args)
+	// If the request's commit index was not found, the sender's own is at least as high.
+	if m.Kind == "append_request" && n.Methods[method].Commit == nil {
+		m.Commit = n.Commit.number(n.raft)
+	}
 	switch {
 	case m.Kind == "vote_request" && !n.votesForItself(m.Term):
 		m.Kind, m.Text = "other", withoutOwnVote
