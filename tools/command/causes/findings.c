@@ -349,9 +349,8 @@ static void join(struct finding *there, struct finding *finding)
 
     /* The input and the callers in an identity are those of the example. */
     bool is_better = has_better_example(finding, there);
-    if (identity_compare(&there->identity, &finding->identity) == 0
-            ? is_better
-            : identity_fits(&there->identity, &finding->identity)) {
+    if (identity_fits(&there->identity, &finding->identity) &&
+        (is_better || !identity_fits(&finding->identity, &there->identity))) {
         there->identity = finding->identity;
     }
 

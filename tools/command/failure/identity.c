@@ -58,9 +58,9 @@ bool identity_has(const struct identity *identity, enum identity_part part)
 static const char *compared_part(const struct identity *identity,
                                  enum identity_part part)
 {
-    bool is_of_one_run =
-        part == IDENTITY_INPUT ||
-        (part == IDENTITY_CALLERS && identity_has(identity, IDENTITY_RULE));
+    bool is_of_one_run = (part == IDENTITY_INPUT || part == IDENTITY_CALLERS) &&
+                         identity_has(identity, IDENTITY_RULE) &&
+                         identity_has(identity, IDENTITY_FUNCTION);
     return is_of_one_run ? "" : identity->parts[part];
 }
 
@@ -322,7 +322,7 @@ uint64_t identity_signature(const struct failed_run *run)
     struct sim_hash hash = {0};
     sim_hash_word(&hash, sim_hash_of(check, strlen(check)));
     for (enum identity_part i = 0; i < IDENTITY_FUNCTION; i++) {
-        const char *part = compared_part(&identity, i);
+        const char *part = i != IDENTITY_INPUT ? identity.parts[i] : "";
         sim_hash_word(&hash, sim_hash_of(part, strlen(part)));
     }
     return sim_hash_value(&hash) | 1;
@@ -370,7 +370,7 @@ bool identity_is_alike(const struct identity *a, const struct identity *b)
 {
     for (enum identity_part i = 0; i < IDENTITY_PARTS; i++) {
         if (i != IDENTITY_FUNCTION && i != IDENTITY_CALLERS &&
-            strcmp(compared_part(a, i), compared_part(b, i)) != 0) {
+            i != IDENTITY_INPUT && strcmp(a->parts[i], b->parts[i]) != 0) {
             return false;
         }
     }

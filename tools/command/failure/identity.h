@@ -12,7 +12,8 @@
  * more runs, except after a crash.
  *
  * One statement that breaks one rule is one cause. So the input and the callers
- * of a breach only describe its run, and are not compared.
+ * of a breach only describe its run, and are not compared. If no statement is
+ * known, as for an omission, the input takes its place.
  *
  * A part that is not known is "". Users commit identities in their baselines,
  * so a change to what a part holds needs a new version of that format. */
@@ -96,7 +97,7 @@ bool identity_is_ambiguous(const struct identity *identity);
 /* Orders identities as strcmp() does. 0 means the same cause. */
 int identity_compare(const struct identity *a, const struct identity *b);
 
-/* Returns whether they are equal but for their places. */
+/* Returns whether they are equal but for their places and inputs. */
 bool identity_is_alike(const struct identity *a, const struct identity *b);
 
 /* Returns whether both have a place, and those differ as far as both go. */
