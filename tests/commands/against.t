@@ -469,7 +469,7 @@ Reports count the runs in which only the other build has a failure, and `merge` 
 
 The other build's runs that miss both count in the rate of each.
 
-  $ build sometimes "$(late 230000 900000)"; build repaired "$(late 230000 0); $jitter"
+  $ build sometimes "$(late 180000 900000)"; build repaired "$(late 180000 0); $jitter"
   $ many() { raftsim sweep s.json --seeds 1..100 -j1 --node $1/my.so --against sometimes/my.so 2>&1 | pick -o '^(PASSED|FAILED)'; }
   $ many repaired; many first
   PASSED

@@ -80,7 +80,12 @@ This one sends its new entry with the old ones, up to 64 in a message, whatever 
   $ raftsim test -qv --node ../build/tests/variants/alone-without-a-vote.so --runs 58 --no-shrink --junit junit.xml >out
   [1]
   $ pick -o '^::error[^:]*|^FAILED[^(]*' <out; pick -o '^FAILED[^(]*' <summary.md
+  FAILED: 1 cause in 58 runs
+  ::error title=majority_elects
+  FAILED: 1 cause in 58 runs
   $ pick -o '<failure type="[a-z]*"|failures="[0-9]*"' <junit.xml | uniq
+  failures="2"
+  <failure type="deviates"
 
 ## The floor has a machine that is silent from the start
 

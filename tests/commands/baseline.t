@@ -345,7 +345,7 @@ So does the harm of an attack.
   Wrote b.json with 6 causes, 0 of them new.
   PASSED: 100 runs; 3 known causes ended 9% of the runs; * topics not reached (glob)
   $ edit b.json "print(b['version']); [print(c['identity'], c.get('format_1', ''), c['note']) for c in b['causes']]"
-  3
+  4
   {'stall': 'no_leader'} True on progress.not_recovered_in_time
   {'rule': 'durable_first', 'function': 'f'} True on durable_before_acknowledged.vote_not_durable
   {'rule': 'one_vote', 'input': 'timer', 'function': 'f', 'callers': 'g'}  on election_safety.second_leader_in_term
@@ -456,7 +456,7 @@ An entry stays as long as it has runs of a topic that the update has not made.
   UNDECIDED: 100 runs; 1 known cause ended 100% of the runs; * topics not reached (glob)
   {
     "format": "raftsim baseline",
-    "version": 3,
+    "version": 4,
     "causes": [
       {
         "headline": "progress.not_recovered_in_time",
@@ -497,8 +497,8 @@ An entry stays as long as it has runs of a topic that the update has not made.
   $ meanwhile "b['causes'][0]['note'] = 'mine'"; grep -c mine b.json
   Wrote b.json with 2 causes, 1 of them new.
   1
-  $ meanwhile "b['version'] = 4"
-  raftsim: b.json: /version: this raftsim reads only versions 1 to 3
+  $ meanwhile "b['version'] = 5"
+  raftsim: b.json: /version: this raftsim reads only versions 1 to 4
   [2]
 
 ## The file fits its schema (all)
@@ -522,8 +522,8 @@ An entry stays as long as it has runs of a topic that the update has not made.
   b.json:6:1: the file ends here, where JSON expects a key in quotation marks
   $ cp r.json b.json; update
   raftsim: b.json: not a baseline, because its "format" is not "raftsim baseline"
-  $ damage "b['version'] = 4"
-  raftsim: b.json: /version: this raftsim reads only versions 1 to 3
+  $ damage "b['version'] = 5"
+  raftsim: b.json: /version: this raftsim reads only versions 1 to 4
   $ damage "c['owner'] = 'me'"
   raftsim: b.json: /causes/0/owner: unknown or repeated key; put your own text in a cause's "note"
   $ damage "c['note'] = 7"

@@ -106,13 +106,13 @@ A composed run counts even if no fault could stay at its end.
   $ $mutant test --runs 60 --stop-after 1 --no-shrink -j 1 --node builtin --json v.json >out
   [1]
   $ pick '^(Faults|Repeat):' <out | sed "s#$mutant#raftsim#"
-  Faults: transfer, then transfer, then growing delay between the leader and a follower, then crash of a follower, then crash of all, then all heals; meanwhile crash of a follower at transfers, isolation of the leader at transfers
-  Repeat: raftsim run test/composed --seed 5 --portable
+  Faults: crash of a follower, then transfer, then clog around the leader, then partition of the leader with the clients, then all heals; meanwhile early timeout of that node at installs, crash of that node at backlogs
+  Repeat: raftsim run test/composed --seed 1 --rules --portable
   $ $mutant replay raftsim-failures | pick -o 'STILL FAILING' | uniq
   STILL FAILING
   [1]
   $ raftsim merge v.json | pick -o '^Faults: [a-z]*'
-  Faults: transfer
+  Faults: crash
   [1]
 
 ## A Raft without a no-op gets a snapshot of a new term while its old leader is cut off (all)

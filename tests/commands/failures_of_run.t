@@ -55,7 +55,7 @@ A run passes only if each of its failures is excused by itself. against.t has th
   $ last raftsim sweep $run --seeds 1..1 --allow died
   FAILED
   [1]
-  $ raftsim replay raftsim-failures/*.json --node a/my.so | pick -o '^STILL FAILING'
+  $ raftsim replay raftsim-failures/*.json --node a/my.so | pick -o '^STILL FAILING' | uniq
   STILL FAILING
   [1]
   $ raftsim test --runs 1 --no-shrink --node a/my.so | pick -o '^(UNSAFE|BROKEN)' | sort -u

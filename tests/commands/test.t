@@ -228,7 +228,7 @@ This Raft declares transfers, and refuses each.
 
 The report's stall is repeated without its explanation, once as it is and once as another kind.
 
-  $ check --node $variants/leader-ignores-higher-terms.so --runs 150 --no-shrink --stop-after 1 --json one.json |
+  $ check --node $variants/leader-ignores-higher-terms.so --runs 150 --no-shrink --stop-after 1 --allow higher_term_wins --json one.json |
   >     pick '^The majority'
   The majority stalls while a minority is faulty
   [1]
@@ -314,17 +314,17 @@ On five nodes, no attack on a new cluster does the harm first.
   $ raftsim run raftsim-failures/shrunk/depose*.json --node $tick --json | members check verdict
   "verdict":"as_expected"
 
-## A harmless deviation does not hide a harmful one, also on three nodes only (all)
+## A waived deviation does not hide a harmful one, also on three nodes only (all)
 
 This one counts entries of older terms too. Long before, it clears its vote once its log ends in the current term.
 
   $ slow; sed 's/if self.term_at(index) == self.term:  # 5.4.2/if True:/; s/"stays_alive": True/&, "max_nodes": 3/
   >   s/^            self.apply(min(m\["commit"\], match))/&; self.vote *= self.term_at(len(self.log)) != self.term/' ../tools/nodes/template.py >both.py
-  $ check --node "$python both.py" --runs 54 --set nemeses=null --no-shrink --stop-after 1 |
+  $ check --node "$python both.py" --runs 54 --set nemeses=null --no-shrink --stop-after 1 --allow one_vote --allow own_term_commits |
   >   pick -o '^\[[^,]*|^With the same cause.*|^follow-up [A-Z]*'
   [1] UNSAFE: leader_completeness.new_leader_lacks_entry
-  With the same cause: own_term_commits
-  [2] DEVIATES from the paper: one_vote
+  [2] allowed: one_vote
+  [3] allowed: own_term_commits
   follow-up UNSAFE
   [1]
 

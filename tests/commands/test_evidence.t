@@ -180,8 +180,8 @@ The node notes what has been printed when it is started for shrinking, whose fol
 
   $ sed 's/\[self.term_at(len(self.log)), len(self.log)\]/[len(self.log), self.term_at(len(self.log))]/' <(raftsim help example) >my_raft.py
   $ raftsim help example-node >my_node.py
-  $ node='--node my_node.py'; repeats $node --runs 1 --stop-after 1
-  raftsim run test/figure-8 --seed 3 --node my_node.py --portable
+  $ node='--node my_node.py'; repeats $node --runs required --stop-after 1
+  raftsim run test/quiet --seed 2 --node my_node.py --portable
 
 ## A required scenario that misses its point is retried, and then named as not tested (all)
 
@@ -192,4 +192,4 @@ The node notes what has been printed when it is started for shrinking, whose fol
   "verdict":"passed"
   "missed_points":["busy-snapshots","slow-install"]
   $ unwrap <out | pick -o 'The install of a snapshot.*no run got there.'
-  The install of a snapshot in test/busy-snapshots and the install of a snapshot in test/slow-install (no run got there)
+  The install of a snapshot in test/busy-snapshots, the install of a snapshot in test/slow-install and * (no run got there) (glob)

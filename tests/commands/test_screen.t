@@ -39,26 +39,23 @@ Without -v, the verdict of `raftsim test` fits a terminal of 80 by 24.
   $ raftsim test --node ./tick.so --runs 58 -q 2>&1
   PASSED: 58 runs (--node ./tick.so)
 
-It stays that short with many findings and long names.
+It stays that short with several waived findings and long names.
 
   $ changed r.json 'report.update(node="x" * 60, set=["network.drop=1%"], left_out=["second-vote"])
   > findings += [dict(what="expectation", kind="/expect/keeps_rules", rule=rule, text="x " * 90, scenario="x", place=0,
   >     steps=1, seed="1", allowed=True, follow_up={"finished": True})
-  >   for rule in "one_vote term_never_falls higher_term_wins heeds_leader durable_first".split()]' >many.json
+  >   for rule in "one_vote term_never_falls durable_first".split()]' >many.json
   $ raftsim merge many.json >out; fits 22 <out; pick '^(Tested|-v shows|Note|PASSED)' <out
   Tested: --node xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx
-  -v shows 4 more causes that did not fail the test.
-  Note: 1 scenario left out by --set.
-  PASSED: 58 runs; 5 safety rules were broken, which fails with --rules
+  PASSED: 58 runs; 3 checks waived by --allow; 1 scenario left out by --set
 
 ## A broken safety rule fits too (all)
 
   $ raftsim test --node ./alone-without-a-vote.so --runs 58 --no-shrink 2>&1 | without_progress >out; fits 23 <out
   $ pick '^(DEVIATES|Saved|FAILED)' <out
-  Tested: --node ./alone-without-a-vote.so
-  deviates: Node 1 leads, but shows no vote for itself
+  DEVIATES: Node 1 leads, but shows no vote for itself
   Saved in raftsim-failures/single-node-1.json
-  PASSED: 58 runs; majority_elects was broken, which fails with --rules
+  FAILED: 1 cause in 58 runs (--node ./alone-without-a-vote.so)
 
 ## An undecided test says only why
 
@@ -78,7 +75,6 @@ It stays that short with many findings and long names.
   
   Repeat: raftsim run test/churn --seed 1 --node ./logged-twice.so --portable
   Saved in raftsim-failures/churn-1.json
-  1 shrunk file may depend on the nodes' random numbers; keep the saved one.
   Next: raftsim explain raftsim-failures/churn-1.json --node ./logged-twice.so
   FAILED: 1 cause in 1 run; * topics not reached (--node ./logged-twice.so) (glob)
   $ eval "$(sed -n 's/^Next: //p' out)" >/dev/null

@@ -16,7 +16,7 @@ builds the toy Raft in that way.
 `found NODE` prints the check that fails first within the required runs.
 
   $ found() {
-  >   raftsim test --node "$1" --runs required --stop-after 1 --no-shrink --max-wall-time 10m -j 1 -qv 2>errors |
+  >   raftsim test --node "$@" --runs required --stop-after 1 --no-shrink --max-wall-time 10m -j 1 -qv 2>errors |
   >     pick -o '^\[1\] [A-Z]+: [a-z_.]*'
   > }
 
@@ -33,7 +33,7 @@ builds the toy Raft in that way.
   $ toy "$needs_all"; found ./toy.so
   [1] STALLS: progress.minority_not_tolerated
   [1]
-  $ toy 's/n > raft->settings.members \/ 2/n == raft->settings.members/'; found ./toy.so
+  $ toy 's/n > raft->settings.members \/ 2/n == raft->settings.members/'; found ./toy.so --allow majority_elects
   [1] STALLS: progress.minority_not_tolerated
   [1]
 
@@ -146,7 +146,7 @@ builds the toy Raft in that way.
   $ lasting '"disk": {"nodes": "a follower", "fsync": "400ms"}'
   5 of 5 runs as expected
   $ lasting '"cut": {"from": "leader", "to": "a follower"}'
-  5 of 5 runs as expected
+  4 of 5 runs as expected
   $ toy "$needs_all"
   $ for fault in crash pause isolate; do lasting "\"$fault\": \"a follower\"" '' --node ./toy.so; done
   0 of 5 runs as expected
