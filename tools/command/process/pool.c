@@ -426,7 +426,8 @@ static void wait_for_output(struct pool *pool)
 }
 
 /* Kills a worker whose time is up. If one step has taken most of it, that step
- * hangs. If its run still makes steps, that run is only long. */
+ * hangs. If its run still makes steps, that run is only long. A budget of
+ * processor time is for all runs, and says nothing about the last one. */
 static void time_out(struct job *job, enum child_end_kind reason)
 {
     struct pool_worker *worker = &job->worker;
@@ -435,7 +436,8 @@ static void time_out(struct job *job, enum child_end_kind reason)
         watchdog_finds_hang(&worker->watchdog, silence_us / 2)) {
         worker->crash_file.record->limit = silence_us;
         reason = CHILD_SILENT;
-    } else if (watchdog_sees_steps(&worker->watchdog)) {
+    } else if (reason == CHILD_SILENT &&
+               watchdog_sees_steps(&worker->watchdog)) {
         worker->crash_file.record->was_stepping = 1;
     }
     child_kill(&worker->child, reason);
