@@ -29,7 +29,7 @@ struct sim_outcomes {
     struct sim_attempt *open; /* Those without a clear answer, oldest first. */
     size_t n_open, capacity;
     uint64_t n_attempts;
-    uint64_t active_us;    /* When the latest was sent or clearly answered. */
+    uint64_t active_us; /* When the latest was sent or clearly answered. */
     struct sim_successes of_all, of_commands;
 };
 

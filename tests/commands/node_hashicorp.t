@@ -10,7 +10,7 @@ hashicorp/raft as a node, where Go and the library are installed.
 
 Its candidates ask for votes while they write their own. Clients only write, because its reads break a rule.
 
-  $ run ../scenarios/{leader-crash,snapshot-install,add-server,transfer}.json --set other_rafts=null --rules --seed 2 \
+  $ run ../scenarios/{leader-crash,snapshot-install,add-server,transfer}.json --set other_rafts=null --rules --seed 3 \
   >   --set 'workload.operations={"set": 1}' | tail -n 1
   4 of 4 scenarios as expected (--node hashicorp)
 

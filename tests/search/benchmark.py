@@ -152,8 +152,8 @@ def report_defects(title: str, trials: list[Trial], builds: list[Build], budget:
             print(f"    lost: {counted(lost, shows_names)}")
         if any(each.rule for each in results):
             firsts = [each.first_failure() for each in results]
-            print(f"    with broken rules: {sum(each.is_found(budget) for each in firsts)}, "
-                  f"in {total_s(firsts, budget):.0f} s")
+            count = sum(each.is_found(budget) for each in firsts)
+            print(f"    with broken rules: {count}, in {total_s(firsts, budget):.0f} s")
         if shows_names and found:
             topics = Counter(each.topic for each in found).most_common()
             print("    found by:", ", ".join(f"{topic} {n}" for topic, n in topics))

@@ -41,7 +41,7 @@ class Result:
     # The file, line and function of the marked statement, and then of its callers.
     marked: list[dict[str, Any]] = field(default_factory=list)
     changed: list[str] = field(default_factory=list)  # the functions with the defect
-    # If the test without waivers failed for a broken rule: its name, and that test's cost.
+    # If the test without waivers failed for a broken rule: that rule, and the cost.
     rule: str = ""
     rule_runs: int = 0
     rule_seconds: float = 0
@@ -102,8 +102,8 @@ def measure(raftsim: Path, name: str, node: str, start: int, budget: Budget,
             saved: Path, baseline: Path | None = None) -> Result:
     """Tests a node, and saves a failed run. Raises RuntimeError without a verdict.
 
-    A broken rule ends a test before the search has shown whether it finds the harm. So the
-    test is repeated with that rule waived."""
+    A broken rule ends a test before the search has shown whether it finds the harm. So
+    the test is repeated with that rule waived."""
     options = ["--baseline", str(baseline)] if baseline else []
     first = result = test_once(raftsim, name, node, start, budget, saved, options)
     while result.rule:
@@ -132,8 +132,8 @@ def test_once(raftsim: Path, name: str, node: str, start: int, budget: Budget,
             return Result(name, start, 0, round(seconds, 2), "undecided")
         failure = next((each for each in report["findings"] if each["fails"]), None)
         if failure and failure["result"] == "deviates":
-            return Result(name, start, report["runs"], round(seconds, 2), report["verdict"],
-                          rule=failure["check"])
+            return Result(name, start, report["runs"], round(seconds, 2),
+                          report["verdict"], rule=failure["check"])
         if failure and failure.get("saved"):
             saved.parent.mkdir(exist_ok=True)
             shutil.copy(Path(folder, failure["saved"]), saved)

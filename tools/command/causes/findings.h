@@ -121,7 +121,7 @@ struct finding_in_other {
     bool is_found;      /* That build has shown its cause in any run. */
     bool is_rare_stall; /* It is found only by the kind of its stall. */
     bool is_searched;   /* The search for that is over. */
-    uint64_t n_runs; /* All that it has made. The decision sets this. */
+    uint64_t n_runs;    /* All that it has made. The decision sets this. */
 };
 
 /* All runs that failed in the same way. */

@@ -72,8 +72,8 @@ struct test_verdict {
     struct strvec unchecked_set; /* Expectations in `set` that a run skipped. */
     /* JSON pointers of those that no run so far has evaluated. */
     struct strvec unevaluated_set;
-    bool has_whole_run;          /* A run with `set` has reached its end. */
-    struct strvec left_out;      /* Names of scenarios that `set` cannot fit. */
+    bool has_whole_run;     /* A run with `set` has reached its end. */
+    struct strvec left_out; /* Names of scenarios that `set` cannot fit. */
     /* Required scenarios of which no run has reached the point; and, while
      * shards are missing, those of which one has. */
     struct strvec missed_points, reached_points;
