@@ -58,11 +58,11 @@ taken for what, in many layouts of structs, is tested without a cluster, in test
   PASSED: * runs (--node ./lab) (glob)
   $ for defect in forgotten-vote even-majority race figure-8; do
   >     raftsim test --node "./lab $defect" --runs 200 --stop-after 1 --no-shrink -j 1 -qv 2>/dev/null |
-  >         pick -o '^\[1\] UNSAFE: [a-z_]*'
+  >         pick -o '^\[1\] [A-Za-z ]*: [a-z_]*'
   > done
   [1] UNSAFE: durable_before_acknowledged
   [1] UNSAFE: committed_on_quorum
-  \[1\] UNSAFE: (durable_before_acknowledged|committed_on_quorum) (re)
+  [1] DEVIATES from the paper: leader_replicates
   [1] UNSAFE: leader_completeness
   [1]
 

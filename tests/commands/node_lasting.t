@@ -62,8 +62,9 @@ Such a read names no key, and needs a service.
   $ all_keys() { scenario '"faults": [{"at": "500ms", "read": {"to": 1, "all_keys": true'"$1"'}}]' >all.json; }
   $ all_keys ', "key": "k"'; refused raftsim check all.json | unwrap | pick -o 'with "all_keys".* out'
   with "all_keys", each key has a client of its own; leave "key" and "client" out
-  $ all_keys; raftsim run all.json | unwrap | pick -o 'had no effect: [a-z ,]*read'
-  had no effect: it selected no node, or it had no key to read
+  $ all_keys; raftsim run all.json | pick -o '^NOT TESTED: the scenario needs service'
+  NOT TESTED: the scenario needs service
+  [1]
 
 ## A service gets the calls that it has, and the verdict names the others (all)
 

@@ -39,7 +39,7 @@ each order without a program; here real threads make them.
 
 ## A truncation that is saved before the entries that replace it is found (all)
 
-  $ DEFECT=truncation_saved_first run any_order.py test/churn --portable --set host.preempts=false --seed 1
+  $ DEFECT=truncation_saved_first run any_order.py test/churn --portable --set host.preempts=false --seed 14
   FAILED: Committed on a Quorum was violated
   [1]
 

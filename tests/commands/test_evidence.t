@@ -176,7 +176,7 @@ The node notes what has been printed when it is started for shrinking, whose fol
   churn allowed
   PASSED: 45 runs; 1 check waived by --allow, which ended 2 runs early
 
-## An attack on a new cluster is repeated from its seed too (all)
+## A failure of a program is repeated from its seed too (all)
 
   $ sed 's/\[self.term_at(len(self.log)), len(self.log)\]/[len(self.log), self.term_at(len(self.log))]/' <(raftsim help example) >my_raft.py
   $ raftsim help example-node >my_node.py
