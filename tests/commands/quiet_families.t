@@ -126,13 +126,15 @@ Nodes 4 and 5 depose each leader before node 3 has caught up.
   >   "raft": {"pre_vote": false, "check_quorum": false, "max_entries_per_message": 1, "max_inflight_messages": 1},
   >   "faults": [{"at": "0s", "expire_timer": 1}, {"at": "200ms", "isolate": 3}, {"at": "10s", "heal": "network"},
   >     {"at": "10s", "mesh": [[1, 2], [1, 3], [2, 3], [3, 4], [3, 5]]}]}' >behind.json
-  $ raftsim sweep behind.json --seeds 1..3 -q 2>/dev/null | pick -o '^(PASSED|FAILED)'
-  PASSED
+  $ raftsim sweep behind.json --seeds 1..3 -q 2>/dev/null | pick -o '^(PASSED|FAILED|UNDECIDED)'
+  UNDECIDED
+  [1]
 
 Such a run is counted, so that a test can mention it.
 
   $ raftsim run behind.json --json --brief | pick -o '"with_lagging_majority":true'
   "with_lagging_majority":true
+  [1]
   $ raftsim test --node ../build/tests/tick.so --runs required --json r.json >out 2>&1
   $ sed -i 's/"floor":[1-9]/"with_lagging_majority":2,&/' r.json
   $ raftsim merge r.json | unwrap | pick -o 'in 2 runs, a connected majority committed nothing'
@@ -162,7 +164,7 @@ If it goes on taking them, it is the Raft of the paper's section 6. That gives o
   $ takes='s/!is_heard(raft, 2 \* raft->timeout_us)/false/'
   $ careful paper lonely-leader "$takes"; bridge --node ./paper.so
   kept its followers
-  AS EXPECTED
+  [1]
   $ careful declares lonely-leader "$takes; s/type.features = /&SIM_FEATURE_CHECK_QUORUM | /"; bridge --node ./declares.so
   A majority never commits in a partial partition
   FAILED

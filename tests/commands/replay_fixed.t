@@ -173,13 +173,13 @@ The leader commits entries of older terms, as in the paper's Figure 8. A larger 
 
   $ raftsim help example-node >mine.py
   $ raftsim help example | sed '/and self.voted_for in (None, candidate)/d' >my_raft.py
-  $ save test/churn --portable --set host.preempts=false --seed 3 --rules
+  $ save test/churn --portable --set host.preempts=false --seed 4 --rules
   [1]
   $ raftsim explain f/*.json --node mine.py | unwrap | pick -o 'breaks it in step [0-9]+'
-  breaks it in step 255
+  breaks it in step 91
   $ raftsim help example >my_raft.py; replay | unwrap | pick -o 'FIXED[^(]*rule|The guilty step.*the rule one_vote'
   FIXED: the run now keeps the rule
-  The guilty step was 255, but the code already went wrong in step 184, so a fix changes the run from there on. The replay reached step 184, which first broke the rule one_vote
+  The guilty step was 91, but the code already went wrong in step 75, so a fix changes the run from there on. The replay reached step 75, which first broke the rule one_vote
 
 ## A commit of an old term's entry is fixed in a Raft with TCP (all)
 

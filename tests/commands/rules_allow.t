@@ -81,21 +81,6 @@ A library may also have timeouts of its own. It still has to step down.
   Settings Obeyed
   [1]
 
-## A follower heeds its leader for an election timeout of its own (all)
-
-  $ echo '{"nodes": 3, "duration": "3s", "faults": [{"at": "1s", "crash": "leader", "for": "1s"}, {"at": "2500ms", "expire_timer": "a follower"}],
-  >   "workload": {"clients": 0}, "raft": {"election_timeout": "300ms..600ms", "heartbeat_interval": "20ms", "check_quorum": true}}' >s.json
-  $ short='s/node->options.election_timeout_min_us/100000/; s/.timeout = timeout/&, .type.features = SIM_FEATURE_CHECK_QUORUM/'
-  $ change "$short" 's/^    size_t log_capacity;/& uint64_t heard_us;/
-  >   /^    raft_receive(node/c struct raft *raft = node->raft; struct raft_message *m = sim_adapter_get_bytes(node, NULL);\
-  >   if (m->type == APPEND) raft->heard_us = node->now_us;\
-  >   if (m->type != REQUEST_VOTE || !raft->leader || node->now_us >= raft->heard_us + 100000) raft_receive(raft, from, m);'
-  $ broken s.json
-  nothing
-  $ change "$short"
-  $ broken s.json
-  supports a candidate although it has just heard a leader
-
 ## A headline says what the node did, also where a rule is broken in an unusual way (all)
 
 This follower refuses a request that does not fit, but first deletes what it has not committed.

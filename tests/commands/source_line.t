@@ -153,8 +153,8 @@ A vote that is cleared for a new term is none of these, nor is one that only a l
 
 ## An entry that a deposed leader appends is blamed on that statement (all)
 
-  $ raft ''; DEFECT=race found $churn | sed -n '2,3p; />/p'
-      In step N, node 4 appends to its log at index 4:
+  $ raft ''; DEFECT=race found ${churn/seed 2/seed 1} | sed -n '2,3p; />/p'
+      In step N, node 2 appends to its log at index 11:
         threaded_raft.py:N, in Raft.append
         >     self.log.append([self.term, command])
 
