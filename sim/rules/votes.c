@@ -355,19 +355,15 @@ static bool ignores_own_majority(const struct rule_step *s)
                      s->input->message.granted &&
                      s->input->message.term == s->after->hard_state.term;
     bool gets_report = may_wait && s->r->input == SIM_INPUT_WRITTEN;
-    if (!(gets_vote || gets_report) || (may_wait && s->r->is_unreported) ||
-        s->r->exempt.failed_call) {
+    if (s->after->role != SIM_CANDIDATE || !(gets_vote || gets_report) ||
+        (may_wait && s->r->is_unreported) || s->r->exempt.failed_call) {
         return false;
     }
     struct sim_set votes = sim_rec_sure_votes(s->rec, s->record);
     return (gets_vote || sim_set_count(&votes) > 1) &&
            report_if_majority(
                s, &votes,
-               ", and does not become leader, though it has the votes of ") &&
-           sim_show_way(s->evidence, "ignores_majority") &&
-           sim_show_headline(s->evidence,
-                             "Node %u has a majority, but does not lead",
-                             s->r->node);
+               ", and does not become leader, though it has the votes of ");
 }
 
 /* Shows the nodes that gave the new leader a pre-vote, but no vote. */
@@ -405,16 +401,12 @@ static void report_duplicate_vote(const struct rule_step *s)
                  sim_seconds(sim_rec_get(s->rec, at)->time_us).text);
 }
 
-/* Returns whether a node wins without a majority, or does not lead with one. */
-static bool miscounts_votes(const struct rule_step *s)
+static bool leads_without_majority(const struct rule_step *s)
 {
     bool is_late = s->machine->traits.exempt.late_outputs;
     uint64_t term = s->after->hard_state.term;
-    if (s->after->role != SIM_LEADER) {
-        return s->after->role == SIM_CANDIDATE && !is_late &&
-               ignores_own_majority(s);
-    }
-    if (sim_rec_has_role(s->before, SIM_LEADER, term) ||
+    if (s->after->role != SIM_LEADER ||
+        sim_rec_has_role(s->before, SIM_LEADER, term) ||
         (is_late && rules__may_have_won(s->rec, s->record, term, SIM_NONE))) {
         return false;
     }
@@ -566,7 +558,14 @@ static const struct sim_rule rules[] = {
      "the voters (paper, 5.2), and during joint consensus also from a majority "
      "of the old voters (dissertation, 4.3).",
      .fault = "leads without a majority of votes", .counts_majority = true,
-     .step = miscounts_votes, .off_with = SIM_OFF_HIDES_VOTES},
+     .step = leads_without_majority, .off_with = SIM_OFF_HIDES_VOTES},
+    {"votes_suffice", SIM_AVAILABILITY, REC_FACT_ROLE,
+     "A candidate that has the votes of a majority of the voters becomes "
+     "leader (paper, 5.2).",
+     .fault = "has a majority, but does not lead", .counts_majority = true,
+     .step = ignores_own_majority,
+     .off_with =
+         SIM_OFF_LATE_MESSAGES | SIM_OFF_NO_MESSAGE_READ | SIM_OFF_HIDES_VOTES},
     {"voters_lead", SIM_AVAILABILITY, REC_FACT_ROLE,
      "A server that is not a voter campaigns only as long as it does not know "
      "that the change which says so is committed (dissertation, 4.2.2).",

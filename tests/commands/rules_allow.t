@@ -113,7 +113,12 @@ This sole voter has all the votes that it needs, but it does not note its own.
   $ change "$extra" "$skips"; grep -c SIM_MESSAGE_OTHER my_node.c; broken test/churn
   1
   nothing
-  $ change "$extra" "$skips" 's/is_majority(raft, votes)/is_majority(raft, votes - 1)/'; broken test/churn
+
+A candidate that needs one vote too many harms nothing while all nodes run, and stalls without one.
+
+  $ change "$extra" "$skips" 's/is_majority(raft, votes)/is_majority(raft, votes - 1)/'
+  $ raftsim sweep test/churn --seeds 1..6 --portable --rules --node ./my.so >/dev/null 2>&1
+  $ broken test/leader-down
   has a majority, but does not lead
 
 ## A second vote for one candidate may wait for its sync (all)

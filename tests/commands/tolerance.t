@@ -33,7 +33,7 @@ builds the toy Raft in that way.
   $ toy "$needs_all"; found ./toy.so
   [1] STALLS: progress.minority_not_tolerated
   [1]
-  $ toy 's/n > raft->settings.members \/ 2/n == raft->settings.members/'; found ./toy.so --allow majority_elects
+  $ toy 's/n > raft->settings.members \/ 2/n == raft->settings.members/'; found ./toy.so
   [1] STALLS: progress.minority_not_tolerated
   [1]
 
