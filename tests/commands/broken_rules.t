@@ -28,6 +28,12 @@ With `older`, a leader also commits entries of the term before its own, which do
   $ check a/my.so --allow own_term_commits | words
   PASSED:
 
+## Its saved failure says what was broken (all)
+
+  $ build a "$older"; check a/my.so >out; build fixed ''
+  $ raftsim replay raftsim-failures --node fixed/my.so --search 0 | unwrap | pick -o 'The recorded failure was: [^:]*:'
+  The recorded failure was: step * breaks the rule own_term_commits: (glob)
+
 ## Its harm is found before --stop-after ends the test, and is not waived with it (all)
 
   $ build a 's/raft->log\[index\].term == raft->term/true/'

@@ -332,13 +332,13 @@ bool artifact_read(const char *path, struct artifact *artifact)
 
 const char *artifact_description(const struct artifact *artifact, char *buffer)
 {
-    /* Of what a scenario expected, the places say more than one of the texts.
-     */
-    bool has_message = artifact->text[0] != '\0' &&
-                       artifact->failure.type != FAILURE_EXPECTATION &&
-                       artifact->failure.type != FAILURE_DIED;
-    return has_message ? artifact->text
-                       : failure_print(&artifact->failure, buffer);
+    /* Unless a rule was broken, the places of what a scenario expected say
+     * more than one of the texts. */
+    const struct failure *failure = &artifact->failure;
+    bool has_message =
+        artifact->text[0] != '\0' && failure->type != FAILURE_DIED &&
+        (failure->type != FAILURE_EXPECTATION || failure->rule[0] != '\0');
+    return has_message ? artifact->text : failure_print(failure, buffer);
 }
 
 void artifact_prepare_replay(const struct artifact *artifact,
