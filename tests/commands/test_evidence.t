@@ -91,8 +91,8 @@ The node notes what has been printed when it is started for shrinking, whose fol
   Saved
   $ tail -n +$(($(wc -l <seen) + 1)) out
   1 shrunk file may depend on the nodes' random numbers; keep the saved one.
-  To shrink it further: raftsim shrink raftsim-failures/shrunk/churn-3.json --node my_node.py -o smaller.json
-  Next: raftsim explain raftsim-failures/shrunk/churn-3.json --node my_node.py
+  To shrink it further: raftsim shrink raftsim-failures/shrunk/churn-1.json --node my_node.py -o smaller.json
+  Next: raftsim explain raftsim-failures/shrunk/churn-1.json --node my_node.py
   FAILED: 1 cause in 3 runs; * topics not reached (--node my_node.py) (glob)
 
 ## A long search shows its first cause at once, and then goes on as if it had not (all)
