@@ -28,6 +28,7 @@ struct sim_packets {
     uint32_t *free_slots; /* the one given back last is used first */
     size_t free_capacity;
     uint32_t n_free;
+    uint64_t bytes; /* the sum of the sizes of the packets in use */
     /* A ring of the slots into which large payloads were copied last. They may
      * hold others by now. */
     const struct sim_packet *latest[N_LATEST];
@@ -158,6 +159,7 @@ static struct sim_packet *put(struct sim_packets *pool, uint32_t from,
     }
     packet->bytes = packet->payload->bytes;
     packet->size = size;
+    pool->bytes += size;
     return packet;
 }
 
@@ -212,7 +214,13 @@ void sim_packets_drop(struct sim_packets *pool, uint32_t slot)
     if (packet->copies == 0) {
         pool->free_slots[pool->n_free] = slot;
         pool->n_free++;
+        pool->bytes -= packet->size;
     }
+}
+
+uint64_t sim_packets_bytes(const struct sim_packets *pool)
+{
+    return pool->bytes;
 }
 
 uint32_t sim_packets_count(const struct sim_packets *pool)

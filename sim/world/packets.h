@@ -63,6 +63,9 @@ struct sim_reply sim_packets_reply(struct sim_packets *pool, uint32_t slot);
 /* Drops one copy, which was delivered or lost. */
 void sim_packets_drop(struct sim_packets *pool, uint32_t slot);
 
+/* Returns the sum of the sizes of the packets in flight. */
+uint64_t sim_packets_bytes(const struct sim_packets *pool);
+
 /* Returns the number of slots in use. */
 uint32_t sim_packets_count(const struct sim_packets *pool);
 

@@ -4,7 +4,7 @@ Messages that cause more messages are a failure that is saved, long before they 
   >   raftsim init >out; sed -i -e "$1" my_raft.c
   >   cc -O1 -shared -fPIC -I"$(raftsim --includedir)" my_raft.c my_node.c -o my.so
   > }
-  $ check() { raftsim run s.json --json --brief --max-steps 700000 "$@" | pick -o '"check":"[^"]*"' | uniq; }
+  $ check() { raftsim run s.json --json --brief --max-steps 2000000 "$@" | pick -o '"check":"[^"]*"' | uniq; }
 
 ## Heartbeats multiply, and the saved failure replays (all)
 
@@ -16,6 +16,16 @@ Messages that cause more messages are a failure that is saved, long before they 
   $ raftsim replay f --node ./my.so --json | pick -o '"state":"[^"]*"'
   "state":"still_failing"
   [3]
+
+## A wasteful Raft that recovers from its flood passes (all)
+
+  $ slow
+  $ build 's/^struct raft_server {/& uint64_t n_doubled;/
+  >   s/^    server->next_index = max(server->match_index, reply->log_index) + 1;/&\n if (server->n_doubled++ < 150000) { send_entries(raft, follower); send_entries(raft, follower); }/'
+  $ echo '{"nodes": 2, "duration": "1s", "workload": {"clients": 0}}' >s.json
+  $ raftsim run s.json --node ./my.so --details | pick -o '^AS EXPECTED|6[0-9]{2},[0-9]{3} sent'
+  600,??? sent (glob)
+  AS EXPECTED
 
 ## Full sockets keep a program's datagrams from multiplying further, while its leader appends (long)
 
