@@ -53,6 +53,8 @@ NODES = [
     "{source}/tests/python/threaded.py",
     "{source}/tests/python/store.py",
 ]
+# The Rafts in Python have neither snapshots nor changes of members.
+WITHOUT_FEATURES = ["--set=snapshots=null", "--set=nemeses.3=null"]
 
 # Each is a defect in raft/, and a scenario in which it stalls or violates a property.
 MUTANTS = [
@@ -209,7 +211,8 @@ def list_cases(options, faults):
             # The full disk shows its defect libraft/dies/failed-writes.
             print("left out: the screens of libraft: a sanitizer would report its crash")
         elif is_available(options.raftsim, node):
-            runs.append([options.raftsim, faults, f"--node={node}"])
+            lacking = WITHOUT_FEATURES if node.endswith(".py") else []
+            runs.append([options.raftsim, faults, f"--node={node}", *lacking])
         else:
             print(f"left out: the screens of {node}: it is not built")
     if options.mutants is None:
