@@ -11,10 +11,12 @@
 #include "tools/command/causes/findings.h"
 #include "tools/command/failure/failed_run.h"
 #include "tools/command/failure/failure.h"
+#include "tools/command/failure/identity.h"
 #include "tools/command/jobs/shards.h"
 #include "tools/command/verdict/pairs.h"
 #include "tools/command/verdict/reasons.h"
 #include "tools/command/verdict/stage.h"
+#include "tools/command/verdict/test.h"
 #include "tools/command/verdict/verdict.h"
 
 static struct planned_test test, other_test;

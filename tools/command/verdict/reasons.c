@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "sim/base/text.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/report/features.h"
 
 const struct test_omission_text test_omission_texts[TEST_OMISSIONS] = {

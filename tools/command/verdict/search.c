@@ -8,6 +8,7 @@
 #include "sim/node/traits.h"
 #include "tools/command/causes/file_probe.h"
 #include "tools/command/cli/progress_bar.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/program/program.h"

@@ -7,6 +7,7 @@
 #include "sim/base/memory.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/jobs/plan.h"
+#include "tools/command/report/remark_counts.h"
 #include "tools/command/runner/other_rafts.h"
 
 struct comparer {

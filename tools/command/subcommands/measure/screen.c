@@ -9,6 +9,7 @@
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/failure.h"
+#include "tools/command/report/remark_counts.h"
 #include "tools/command/subcommands/measure/measure.h"
 
 /* The most kinds of failure that are printed, for all rows together. */
