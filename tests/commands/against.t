@@ -277,7 +277,7 @@ If no run has only that breach, the saved run ends at it.
 
 The key for that passes over other rules, and an unknown name is not checked.
 
-  $ only() { raftsim run test/churn --portable --seed 4 --rules --set only_rule=$1 --node new/my.so | unwrap | pick -o 'breaks the rule [a-z_]*|names no rule|AS EXPECTED' | sort -u; }
+  $ only() { raftsim run test/churn --portable --seed 5 --rules --set only_rule=$1 --node new/my.so | unwrap | pick -o 'breaks the rule [a-z_]*|names no rule|AS EXPECTED' | sort -u; }
   $ only higher_term_wins; only one_vote; only one_voet
   breaks the rule higher_term_wins
   AS EXPECTED
