@@ -125,7 +125,7 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
 ## A node without witnesses and priorities has plain voters
 
   $ scenario '"members": [1, {"node": 2, "as": "witness"}, {"node": 3, "priority": 1}]' >m.json
-  $ raftsim run m.json --node ../build/tests/variants/configuration-begins-a-term.so -q --portable
+  $ raftsim run m.json --node ../build/tests/variants/configuration-begins-a-term.so -q --portable | tail -n 1
   1 of 1 scenario as expected (--node ../build/tests/variants/configuration-begins-a-term.so)
 
 ## A node that hides its commits may first show as leader what it learned as a follower (all)
