@@ -1,13 +1,14 @@
 A broken rule fails under its own name. The template gets two defects that do no
-harm here: a follower forgets its vote when it hears the leader, and a candidate
-waits for all votes. In both.py only node 1 waits, so the seed decides which rule
-is broken first.
+harm here: a follower forgets its vote when it hears the leader, and one node enters
+a candidate's term with a vote for the third node. In both.py that only happens in
+the terms of node 1, so the seed decides which rule is broken first.
 
   $ raftsim help template >sound.py
   $ forget='s/self.leader = "follower", sender/self.leader, self.vote = "follower", sender, 0/'
   $ sed "$forget" sound.py >forgets.py
-  $ sed 's|\[self.id\]) // 2|& + 1|' sound.py >waits.py
-  $ sed 's|\[self.id\]) // 2|& + (self.id == 1)|' forgets.py >both.py
+  $ gifts() { sed "s/\"follower\", 0, m.*/&; self.vote = (self.id % 3 + 1) * ($1)/"; }
+  $ gifts 'self.id == event["from"] % 3 + 1' <sound.py >gifts.py
+  $ gifts 'self.id == 2 and event["from"] == 1' <forgets.py >both.py
   $ scenario '"workload": {"clients": 0}' >s.json
 
 ## The summary and JSON name the rule (all)
@@ -20,8 +21,8 @@ is broken first.
   breaks the rule one_vote
   FAILED: the rule one_vote was broken (--node 'python3 forgets.py')
   [1]
-  $ raftsim run s.json --node 'python3 waits.py' --rules --json | pick -o '"failure":[^}]*}'
-  "failure":{"what":"expectation","kind":"/expect/keeps_rules","rule":"majority_elects"}
+  $ raftsim run s.json --node 'python3 gifts.py' --rules --json | pick -o '"failure":[^}]*}'
+  "failure":{"what":"expectation","kind":"/expect/keeps_rules","rule":"no_vote_in_new_term"}
   [1]
 
 ## A page shows the broken rule (all)
@@ -51,19 +52,19 @@ is broken first.
   $ GITHUB_ACTIONS=true raftsim sweep s.json --node 'python3 both.py' --rules --seeds 1..8 --max-alike 1 --json report.json --junit junit.xml >told 2>&1
   [1]
   $ pick -o '^::error.*' <told | pick -o 'the rule \w+' | sort -u
-  the rule majority_elects
+  the rule no_vote_in_new_term
   the rule one_vote
   $ pick -c 'more seeds? failed like' <told
   2
   $ pick -o '"kind":"[^"]*","rule":"\w+"' <report.json | sort -u
-  "kind":"/expect/keeps_rules","rule":"majority_elects"
+  "kind":"/expect/keeps_rules","rule":"no_vote_in_new_term"
   "kind":"/expect/keeps_rules","rule":"one_vote"
   $ pick -o 'type="\w+"' <junit.xml
   type="one_vote"
   $ raftsim merge report.json --json merged.json >/dev/null
   [1]
   $ pick -o '"rule":"\w+"' <merged.json | sort -u
-  "rule":"majority_elects"
+  "rule":"no_vote_in_new_term"
   "rule":"one_vote"
 
 ## A replay tells two rules apart, unless the file is older than their names (all)
@@ -74,7 +75,7 @@ is broken first.
   $ raftsim replay saved/*.json --json | pick -o '"end":"\w+"'
   "end":"same"
   [1]
-  $ cp waits.py node.py
+  $ cp gifts.py node.py
   $ raftsim replay saved/*.json --json | pick -o '"end":"\w+"'
   "end":"other"
   [1]
@@ -92,11 +93,11 @@ Without its fault the scenario is smaller, but breaks the other rule.
   FAILED: the rule one_vote was broken (--node 'python3 both.py')
   [1]
   $ raftsim run two.json --node 'python3 both.py' --rules | pick FAILED
-  FAILED: the rule majority_elects was broken (--node 'python3 both.py')
+  FAILED: the rule no_vote_in_new_term was broken (--node 'python3 both.py')
   [1]
   $ raftsim shrink two.json --node 'python3 both.py' --rules -o small.json --time 10m >/dev/null 2>&1
   $ raftsim run small.json --node 'python3 both.py' --rules | pick FAILED
-  FAILED: the rule majority_elects was broken (--node 'python3 both.py')
+  FAILED: the rule no_vote_in_new_term was broken (--node 'python3 both.py')
   [1]
 
 ## The help lists rules and properties
