@@ -117,7 +117,7 @@ libraft knows no time below a millisecond.
   [3]
   $ echo '{"description": "x", "nodes": 5, "duration": "9s"}' >storm.json
   $ run storm.json --node $nodes/storm.so | pick -o 'it sends while [0-9]+ messages' | uniq
-  it sends while 1000?? messages (glob)
+  it sends while 4000?? messages (glob)
   [3]
 
 ## It replays and explains a node that dies
