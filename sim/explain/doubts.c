@@ -297,6 +297,14 @@ static bool doubts_first_messages(const struct sim_recorder *rec,
 
 /* --- the whole ------------------------------------------------------------ */
 
+/* Returns whether the node is behind the functions of a shared object. If its
+ * messages leave late, they need not fit the state of their step. */
+static bool has_plain_adapter(const struct sim_recorder *rec, uint32_t node)
+{
+    const struct sim_traits *traits = &rec->machines[node].traits;
+    return !traits->lacks_adapter && !traits->exempt.late_outputs;
+}
+
 void sim_why_doubt(const struct sim_recorder *rec,
                    const struct sim_why_story *story, struct sim_blame *blame)
 {
@@ -304,6 +312,10 @@ void sim_why_doubt(const struct sim_recorder *rec,
     if (blame->node == SIM_NONE) {
         for (size_t i = 0; i < rec->n_messages && text.size == 0; i++) {
             doubts_position(rec, &rec->messages[i], &text);
+        }
+        if (text.size == 0 && rec->n_messages > 0 &&
+            has_plain_adapter(rec, rec->messages[0].from)) {
+            doubts_first_messages(rec, &text);
         }
         return;
     }
@@ -323,13 +335,8 @@ void sim_why_doubt(const struct sim_recorder *rec,
         return;
     }
 
-    /* The rest is about the functions of a shared object. If its messages leave
-     * late, they need not fit the state of their step. */
-    const struct sim_traits *traits = &rec->machines[blame->node].traits;
-    if (traits->lacks_adapter || traits->exempt.late_outputs) {
-        return;
-    }
-    if (!doubts_request(rec, record, blame, &text) &&
+    if (has_plain_adapter(rec, blame->node) &&
+        !doubts_request(rec, record, blame, &text) &&
         !doubts_restore(sim_rec_get(rec, record), &text)) {
         doubts_first_messages(rec, &text);
     }

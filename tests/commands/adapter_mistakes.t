@@ -82,6 +82,15 @@ A row has a name, a scenario, and the mistake as a script for sed. The first dou
   role: Node N sends its first vote_request, but shows the role pre-candidate
   vote: Node N starts with term N and no vote, but its disk has term N and a vote for node N
 
+## A test doubts the adapter also if it blames no step (all)
+
+  $ sed -i 's/roles\[raft->role\]/raft->role/' my_node.c; cc -g -w -shared -fPIC -I../tests/.. my_*.c -o my.so
+  $ doubt() { raftsim test --node ./my.so --runs 1 --no-shrink "$@" 2>&1 | unwrap | pick -o 'shows the role [a-z-]*'; }
+  $ doubt; doubt -v
+  shows the role pre-candidate
+  shows the role pre-candidate
+  [1]
+
 ## A call is not passed on as it came (all)
 
   $ cat >>my_raft.h <<'END'

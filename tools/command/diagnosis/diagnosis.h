@@ -192,6 +192,9 @@ void diagnosis_shorten_source(struct diagnosis *diagnosis);
 /* Prints the guilty statement with the lines around it, and its callers. */
 void diagnosis_print_statement(const struct diagnosis *diagnosis, FILE *out);
 
+/* Prints only its first part, which says why the adapter may be the cause. */
+void diagnosis_print_doubt(const struct diagnosis *diagnosis, FILE *out);
+
 /* Prints which static variables the nodes share, if any. */
 void diagnosis_print_shared(const struct diagnosis *diagnosis, FILE *out);
 

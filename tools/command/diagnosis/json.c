@@ -133,7 +133,7 @@ void diagnosis_put(struct sim_json_writer *json,
 {
     if (diagnosis->node == SIM_NONE && diagnosis->n_threads == 0 &&
         diagnosis->n_printed == 0 && diagnosis->clue == NULL &&
-        diagnosis->shared == NULL &&
+        diagnosis->shared == NULL && diagnosis->doubt == NULL &&
         diagnosis->statement.location.text == NULL) {
         return;
     }

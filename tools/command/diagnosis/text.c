@@ -83,12 +83,17 @@ void diagnosis_shorten_source(struct diagnosis *diagnosis)
     keep_only_own_line(&diagnosis->statement.harm);
 }
 
-void diagnosis_print_statement(const struct diagnosis *diagnosis, FILE *out)
+void diagnosis_print_doubt(const struct diagnosis *diagnosis, FILE *out)
 {
-    const struct diagnosis_statement *statement = &diagnosis->statement;
     if (diagnosis->doubt != NULL) {
         terminal_wrap(out, diagnosis->doubt, INDENT, terminal_width(out));
     }
+}
+
+void diagnosis_print_statement(const struct diagnosis *diagnosis, FILE *out)
+{
+    const struct diagnosis_statement *statement = &diagnosis->statement;
+    diagnosis_print_doubt(diagnosis, out);
     print_location("", &statement->location, true, out);
     print_location("", &statement->preemption, true, out);
     print_location("", &statement->earlier, false, out);

@@ -270,6 +270,8 @@ void test_print_cause(const struct test_verdict *verdict,
     }
     if (diagnosis->led_there) {
         diagnosis_print_statement(diagnosis, out);
+    } else {
+        diagnosis_print_doubt(diagnosis, out);
     }
     diagnosis_print_shared(diagnosis, out);
     diagnosis_print_threads(diagnosis, false, out);

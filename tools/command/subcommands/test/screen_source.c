@@ -130,6 +130,8 @@ static void print_excerpt(const struct diagnosis *diagnosis,
 {
     if (diagnosis->led_there) {
         print_statement(*diagnosis, cut, out);
+    } else {
+        diagnosis_print_doubt(diagnosis, out);
     }
     diagnosis_print_shared(diagnosis, out);
     print_threads(*diagnosis, cut, out);
