@@ -14,7 +14,7 @@ jobs:
     outputs:
       stages: ${{ steps.list.outputs.stages }}
     steps:
-      - uses: actions/checkout@v5.0.0
+      - uses: actions/checkout@v7.0.1
         with:
           persist-credentials: false
       - id: list
@@ -32,7 +32,7 @@ jobs:
       options: --init --privileged # some tests make namespaces and trace processes
     timeout-minutes: 180 # every night, a server is tested for an hour
     steps:
-      - uses: actions/checkout@v5.0.0
+      - uses: actions/checkout@v7.0.1
         with:
           fetch-depth: 0 # the linters ask which files are new
           persist-credentials: false

@@ -7,7 +7,7 @@ runs:
     - id: build
       shell: sh
       run: echo "key=$("$GITHUB_ACTION_PATH/../install" --key /usr)" >>"$GITHUB_OUTPUT"
-    - uses: actions/cache@v5.0.3
+    - uses: actions/cache@v6.1.0
       with:
         path: ${{ runner.temp }}/raftsim
         key: ${{ steps.build.outputs.key }}

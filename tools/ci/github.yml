@@ -17,7 +17,7 @@ jobs:
     runs-on: ubuntu-24.04
     container: gcc:16
     steps:
-      - uses: actions/checkout@v5.0.0
+      - uses: actions/checkout@v7.0.1
         with:
           fetch-depth: 0
           persist-credentials: false
@@ -29,7 +29,7 @@ jobs:
       - uses: OWNER/raftsim/tools/ci@REVISION
       # These two steps keep what Go has compiled. Other languages do not need them.
       - run: mkdir -p ~/.cache/go-build
-      - uses: actions/cache@v5.0.3
+      - uses: actions/cache@v6.1.0
         with:
           path: ~/.cache/go-build
           key: raftsim-go-${{ github.sha }}
@@ -44,7 +44,7 @@ jobs:
           raftsim test --node "$RAFT_NODE" ${old:+--against "$old"} --runs "$RAFT_RUNS" \
             --stop-after 1 --no-shrink --start-from git \
             --json test.json --junit junit.xml --html raftsim-report
-      - uses: actions/upload-artifact@v6.0.0
+      - uses: actions/upload-artifact@v7.0.2
         if: always()
         with:
           name: raftsim
