@@ -5,6 +5,16 @@
 
 dependency_list=$PWD/tools/dependencies.txt
 
+# In this folder, Debian's clang-22 and its tools have their names without a version.
+case :$PATH: in
+*:/usr/lib/llvm-22/bin:*) ;;
+*) PATH=/usr/lib/llvm-22/bin:$PATH ;;
+esac
+
+# ccache then takes a source's dependencies from the compiler, which saves a run of the
+# preprocessor for each source that it has not seen.
+export CCACHE_DEPEND=1
+
 say() {
     printf '%s\n' "$*"
 }
@@ -317,6 +327,7 @@ configure() {
     shift 2
     conditions="$* $(describe_machine)"
     if [ ! -f "$directory/build.ninja" ]; then
+        ! command -v ccache >/dev/null || compiler="ccache $compiler"
         CC=$compiler meson setup "$directory" "$@"
     elif [ "$conditions" = "$(cat "$directory/conditions.txt" 2>/dev/null)" ]; then
         ninja -C "$directory" build.ninja

@@ -45,11 +45,12 @@ register_emulator() {
     export QEMU_LD_PREFIX="$root"
 }
 
+# Debian's cross compiler of GCC is too old for raftsim, so it only gives its libraries.
 configure_for_arm() {
     cat >"$folder/cross.ini" <<END
 [binaries]
-c = 'aarch64-linux-gnu-gcc'
-ar = 'aarch64-linux-gnu-gcc-ar'
+c = ['clang', '--target=aarch64-linux-gnu']
+ar = 'aarch64-linux-gnu-ar'
 pkgconfig = 'pkg-config'
 
 [built-in options]

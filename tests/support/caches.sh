@@ -1,7 +1,8 @@
 #!/bin/sh
 # usage: caches.sh BUILD
 # Prints the variables, as NAME=VALUE, that keep what tests cache in that build folder.
-# Every test gets them, so that none uses or waits for a cache of the user.
+# Every test gets them, so that none uses or waits for a cache of the user. Only what Go
+# has compiled outlasts the folder, because Go finds that by the content of its sources.
 set -eu
 cache=$(cd "$1" && pwd -P)/cache
 
@@ -10,7 +11,7 @@ cache=$(cd "$1" && pwd -P)/cache
 # Python also ignores the bytecode of its standard library, so it must be able to write.
 cat <<END
 XDG_CACHE_HOME=$cache
-GOCACHE=$cache/go-build
+GOCACHE=${HOME:-$cache}/.cache/raftsim-tests/go-build
 GOPATH=$cache/go
 GOMODCACHE=
 GOENV=off

@@ -9,11 +9,14 @@ Meson's, which is configured for the native machine.
 
 import concurrent.futures
 import os
+import shutil
 import subprocess
 import sys
 import tempfile
 
-TARGET = ["--target=wasm32-wasi", "-O2"]  # clang's flags for compiling and linking
+# For compiling and linking. Debian's wasi-libc has only the target's old name.
+TARGET = ["--target=wasm32-wasi", "-Wno-deprecated", "-O2"]
+CCACHE = ["ccache"] if shutil.which("ccache") else []
 WARNINGS = ["-Wall", "-Wextra", "-Werror"]
 
 
@@ -27,7 +30,8 @@ def main() -> None:
             """Returns the object's path."""
             name = os.path.relpath(source, top).replace(os.sep, "_")
             out = os.path.join(folder, name + ".o")
-            command = [clang, *TARGET, *WARNINGS, "-std=c2x", "-D_GNU_SOURCE", f"-I{top}"]
+            command = [*CCACHE, clang, *TARGET, *WARNINGS]
+            command += ["-std=c23", "-D_GNU_SOURCE", f"-I{top}"]
             command += [f'-DRAFTSIM_VERSION="{version}"', "-c", source, "-o", out]
             subprocess.run(command, check=True)
             return out

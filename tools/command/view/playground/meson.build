@@ -1,6 +1,7 @@
 # The playground: the simulator as WebAssembly, within a page. It takes clang, lld,
 # wasi-libc and clang's runtime for wasm32.
-wasm_clang = find_program('clang', required: get_option('playground'))
+wasm_clang = find_program('clang-22', 'clang', version: '>=22',
+  required: get_option('playground'))
 can_compile_wasm = wasm_clang.found() and run_command('sh', '-c', '''
   probe=$(mktemp -d) && trap 'rm -r "$probe"' EXIT
   printf '#include <stdlib.h>\nint main(void) { return abs(1); }\n' >"$probe/probe.c" &&
