@@ -17,6 +17,7 @@
 
 ## The news comes first, and a list of all causes with their places comes last (all)
 
+  $ slow
   $ build old "$grants"; build new "$grants; $half_wins"
   $ check new/my.so --against old/my.so >out
   [1]
@@ -297,6 +298,7 @@ A pass says that the key has left the other rules out. A test would take the end
 
 Both builds tick, and do not save a candidate's second campaign. They take the same steps until one of them campaigns sooner.
 
+  $ slow
   $ ticks='s/^    raft->config.set_timer(raft->config.user, timeout_us + jitter_us);/jitter_us = (jitter_us + (raft->role == CANDIDATE) * SHIFT) % timeout_us;\
   > raft->log[0].size = (timeout_us + jitter_us) \/ 10000; raft->config.set_timer(raft->config.user, 10000);/
   > s/^        campaign(raft);/if (--raft->log[0].size > 0) raft->config.set_timer(raft->config.user, 10000); else &/
@@ -307,9 +309,10 @@ Both builds tick, and do not save a candidate's second campaign. They take the s
 
 ## A safety rule that only this build breaks fails, also if the other could not be checked for it (all)
 
+  $ slow
   $ deaf='s/^    if (message->term > raft->term) {/    if (message->term > raft->term \&\& message->type != APPENDED) {/'
   $ build good ''; build old "$deaf"; build new "$deaf; $jitter"
-  $ rule() { check new/my.so --against "$@" | unwrap | pick -o 'seeds break this rule here, and none|PASSED|FAILED'; }
+  $ rule() { sweep new/my.so --rules --seeds 1..6 --against "$@" | unwrap | pick -o 'seeds break this rule here, and none|PASSED|FAILED'; }
   $ rule good/my.so
   seeds break this rule here, and none
   FAILED
@@ -327,6 +330,7 @@ Both builds tick, and do not save a candidate's second campaign. They take the s
 
 ## A new rule is not hidden by an old crash in the same runs (all)
 
+  $ slow
   $ deaf='s/^    if (message->term > raft->term) {/    if (message->term > raft->term \&\& message->type != APPENDED) {/'
   $ crashes='s/^    raft->term++;/&\n    assert(raft->term < 12);/'
   $ build old "$crashes"; build new "$crashes; $deaf"
@@ -406,6 +410,7 @@ A sweep that has only single nodes can pass.
 
 Here, the attack that does the harm continues a run, and so is not a shipped scenario.
 
+  $ slow
   $ build old "$grants"; build new "$grants; s/is_majority(raft, copies)/2 * copies >= raft->config.n_servers/"
   $ check old/my.so --baseline b.json --update-baseline >out 2>&1
   $ check new/my.so -j 1 --baseline b.json --stop-after 1 --json r.json >out; rm -r raftsim-failures
@@ -416,6 +421,8 @@ Here, the attack that does the harm continues a run, and so is not a shipped sce
 
 ## Two checkouts of a Raft in Python are compared (all)
 
+  $ scenario '"workload": {"clients": 0}, "network": {"drop": "100%"}, "expect": {"progress_within": "never"}' >s.json
+  $ sweep() { raftsim sweep s.json --portable -q --node "$@"; }
   $ for folder in old new; do mkdir $folder; raftsim help example-node >$folder/my_node.py; done
   $ raftsim help example | sed 's/def campaign.*/&\n        assert self.term < 3/' >old/my_raft.py
   $ sed '1i# moved' old/my_raft.py >new/my_raft.py; sweep new/my_node.py --seeds 1..2 --against old/my_node.py | brief

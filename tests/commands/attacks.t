@@ -110,6 +110,7 @@ This one campaigns only after it has heard from all the others, as if it waited 
 
 This Raft commits old entries only in the large clusters of the swarms, and with a log as long as that of the attack.
 
+  $ slow
   $ raftsim init >/dev/null
   $ sed -i 's/define MAX_ENTRIES 64/define MAX_ENTRIES 16/
   >   s,if (raft->log.index..term == raft->term,& || raft->config.n_servers > 5 || (raft->last_index + 2) / 4 == 38,' my_raft.c

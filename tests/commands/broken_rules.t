@@ -51,6 +51,7 @@ With `older`, a leader also commits entries of the term before its own, which do
 
 In the build `moved`, another function commits those entries, and the runs differ.
 
+  $ slow
   $ moved='s/^static void advance_commit_index/static void hurry(struct raft *raft, uint64_t index)\n{\n    raft->commit_index = index;\n}\n&/
   >   s/^    if (raft->log\[index\].term == raft->term) {/    if (raft->log[index].term + 1 == raft->term) hurry(raft, index);\n&/'
   $ build old "$older"; build same "$older; $jitter"; build moved "$moved; $jitter"

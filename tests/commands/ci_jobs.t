@@ -21,6 +21,7 @@ The jobs of tools/ci, on small repositories. tests/machine/bare.sh also runs the
 
 ## A job fails only for a defect that the push or the request adds (all)
 
+  $ slow
   $ add_raft && commit correct
   $ add_defect && commit defect
   $ sed -i '1i /* A comment. */' raft.c && commit comment

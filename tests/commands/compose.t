@@ -10,8 +10,9 @@ A file with "compose" is another scenario for each seed.
 
 ## The library survives the composed faults, and keeps the rules (all)
 
-  $ raftsim sweep test/composed --seeds 1..2000 --rules -q | tail -n 1
-  PASSED: 2000 runs (raftsim's built-in Raft)
+  $ slow
+  $ raftsim sweep test/composed --seeds 1..$(effort 600 2000) --rules -q | tail -n 1
+  PASSED: * runs (raftsim's built-in Raft) (glob)
 
 ## A death is saved with the scenario of its own seed, and not that of the first
 
@@ -137,5 +138,5 @@ That prelude is over after a second. These are its first seeds in which a client
 
 ## Composed faults of clocks do not accuse a Raft with leases (all)
 
-  $ raftsim sweep test/composed --portable --seeds 1..1000 -q --set raft.lease_reads=true --set raft.check_quorum=true | tail -n 1
-  PASSED: 1000 runs (raftsim's built-in Raft)
+  $ raftsim sweep test/composed --portable --seeds 1..$(effort 400 1000) -q --set raft.lease_reads=true --set raft.check_quorum=true | tail -n 1
+  PASSED: * runs (raftsim's built-in Raft) (glob)

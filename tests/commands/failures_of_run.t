@@ -131,8 +131,9 @@ The same holds for a violation that the scenario expects.
 
 ## A run with two old failures has ended only once (all)
 
+  $ slow
   $ build a "$twice; s/^    drop_entries(raft, 1);/    assert(raft->role != CANDIDATE);\n&/"
-  $ raftsim test --runs 100 --no-shrink --node a/my.so --against a/my.so 2>&1 | pick -o '^PASSED|ended [0-9]+% of the runs'
+  $ raftsim test --runs required --no-shrink --node a/my.so --against a/my.so 2>&1 | pick -o '^PASSED|ended [0-9]+% of the runs'
   PASSED
   ended [45][0-9]% of the runs (re)
 

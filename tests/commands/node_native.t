@@ -457,7 +457,7 @@ Its lines may end in CR LF, and an empty one does not end the log.
 
   $ shrunk() {
   >   finds "$1" no_fsync power.json --failures "$1"
-  >   raftsim shrink "$1"/power-*.json --node mine.json -j 1 --time 10m -o "$1.json" >/dev/null 2>&1
+  >   raftsim shrink "$1"/power-*.json --node mine.json -j 1 --time 10m --runs $(effort 60 10000) -o "$1.json" >/dev/null 2>&1
   >   run "$1.json" | unnamed | pick -o '^Shrunk from power.json|^FAILED.*|^AS EXPECTED.*'
   > }
   $ shrunk with_state

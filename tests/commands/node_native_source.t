@@ -77,7 +77,8 @@ differs, so each line that is named also shows that tracing has not changed the 
 
 ## An optimized Raft in C++ with many threads (all)
 
-  $ c++ -std=c++23 -O2 -g -pthread -I.. -I$native ../tests/nodes/native/{connection,glue,raft,server,storage}.cc -o server
+  $ printf '#include "tests/nodes/native/%s.cc"\n' connection glue raft server storage >all.cc
+  $ c++ -std=c++23 -O2 -g -pthread -I.. -I$native all.cc -o server
   $ finds() { sed '1a"environment": {"DEFECT": "'$1'"},' $native/with_state.json >mine.json; first_failure mine.json "${@:2}"; }
   $ finds figure_8 test/figure-8
   at commit = index;

@@ -205,6 +205,7 @@ The count may also be in another file.
 
 ## Their correct twins pass the same runs (all)
 
+  $ seeds=$(effort 1 '1 2 3')
   $ for storage in Whole Journal Segments Mapped Sqlite SqliteRollback; do
   >   verdict $storage test/unsynced; verdict $storage test/files
   > done | uniq

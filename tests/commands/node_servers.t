@@ -138,6 +138,7 @@ What packaged servers need of the native kit.
 
 ## A node cannot fill more memory than its machine has (all)
 
+  $ slow
   $ cat >greedy.c <<'END'
   > #include <stdlib.h>
   > #include <string.h>

@@ -207,7 +207,7 @@ Earlier releases saved no site.
 
   $ [ "$(uname -m)" = x86_64 ] || exit 80
   $ sed -i 's/return node->id > 0;/for (volatile int i = 0; i < 5000; i++) {} puts("up"); &/' u.c; build
-  $ for try in 1 2 3; do
+  $ for try in $(seq $(effort 2 3)); do
   >   RAFTSIM_STEP_SECONDS=1 UNRULY=spin with run s.json --json | without_list | members site function | xargs
   > done | uniq
   site:hang in spin function:spin function:misbehave function:step

@@ -87,12 +87,13 @@ If raftsim is the storage, the checksums are its own.
 ## Correct Rafts pass with other sizes and durations (all)
 
   $ slow; for setting in nodes=1 nodes=2 nodes=5 nodes=7 duration=200ms duration=5s raft.check_quorum=false; do
-  >   echo $setting: $(raftsim test -qv --runs 140 --set $setting | tail -n 1 | sed 's/ (raftsim.*//')
+  >   echo $setting: $(raftsim test -qv --runs $(effort required 140) --set $setting | tail -n 1 | sed 's/ (raftsim.*//; s/: [0-9]* runs//')
   > done
-  nodes=1: PASSED: 140 runs; fault tolerance was not tested; 46 scenarios left out by --set
-  nodes=2: PASSED: 140 runs; fault tolerance was not tested; 47 scenarios left out by --set
-  nodes=5: PASSED: 140 runs; 25 scenarios left out by --set
-  nodes=7: PASSED: 140 runs; 28 scenarios left out by --set
-  duration=200ms: PASSED: 140 runs; 41 scenarios left out by --set
-  duration=5s: PASSED: 140 runs; 14 scenarios left out by --set
-  raft.check_quorum=false: PASSED: 140 runs; 15 scenarios left out by --set
+  nodes=1: PASSED; fault tolerance was not tested; 46 scenarios left out by --set
+  nodes=2: PASSED; fault tolerance was not tested; 47 scenarios left out by --set
+  nodes=5: PASSED; 25 scenarios left out by --set
+  nodes=7: PASSED; 28 scenarios left out by --set
+  duration=200ms: PASSED; 41 scenarios left out by --set
+  duration=5s: PASSED; 14 scenarios left out by --set
+  raft.check_quorum=false: PASSED; 15 scenarios left out by --set
+

@@ -149,8 +149,9 @@ A control that refuses its work ends `shrink` as soon as it has a failure to wor
   $ for command in $commands; do raftsim help --complete -- $command -- | cut -f1 >$command.options; done
   $ for command in $commands; do
   >   for option in $(sort -u *.options); do
-  >     grep -q -e "^$option" $command.options ||
-  >       refused raftsim $command $option | grep -c -e "^$option is an option of"
+  >     [[ $'\n'$(<$command.options) = *$'\n'$option* ]] && continue
+  >     said=$(raftsim $command $option 2>&1)
+  >     [[ $? = 2 && $'\n'$said = *$'\n'"$option is an option of"* ]] && echo 1 || echo "$command $option: $said"
   >   done
   > done | uniq
   1

@@ -15,6 +15,7 @@ The further families of quiet runs. tests/search has the defects that they find 
 
 ## The built-in Raft survives each family with each pair of settings, and keeps the rules (all)
 
+  $ slow
   $ for family in logs partitions restarts replies roles requests; do
   >   raftsim sweep test/quiet-$family --seeds 1..372 --rules -q 2>/dev/null | tail -n 1
   > done | uniq -c | squeeze

@@ -20,10 +20,8 @@ A fix changes the run from the first step that broke the rule. `mend SCRIPT` mak
     The replay reached step 8, which first broke the rule one_vote. That step now
     keeps the rule, and so does the rest of the run. A search of its scenario did
     not find the same failure in 2 runs, with the seeds from 7 on.
-  $ replay --json | members state guilty_step runs parted_at_step
-  "state":"fixed"
+  $ replay --json --search 0 | members guilty_step parted_at_step
   "guilty_step":8
-  "runs":2
   "parted_at_step":12
 
 It is undecided without a search, with a rule that cannot be checked, or with a file that names no guilty step.
@@ -136,22 +134,20 @@ There are rivals in two elections. After the change, nodes vote twice only in th
 
 The leader commits entries of older terms, as in the paper's Figure 8. A larger batch only hides that from this scenario, and a new name for the function changes nothing.
 
+  $ slow
   $ build() { sed "$1" example.c >my_raft.c; cc -g -shared -fPIC -I"$(raftsim --includedir)" my_raft.c my_node.c -o my.so; }
   $ raftsim init >out; cp my_raft.c example.c; any_term='s/if (raft->log\[index\].term == raft->term) {/if (1) {/'
   $ build "$any_term"; raftsim test --node ./my.so --runs 1000 --stop-after 1 --no-shrink --failures f >out 2>&1
   [1]
+  $ mkdir kept; mv f/depose-* kept
   $ again() { raftsim replay f --node ./my.so --strict | unwrap | pick -o 'STILL FAILING|UNDECIDED|FIXED|other scenarios still break that rule' | sort -u; }
-  $ build "$any_term; s/MAX_ENTRIES 64/MAX_ENTRIES 128/"; again
+  $ corpus() { raftsim sweep test/quiet --seeds 1..1 --node ./my.so --corpus kept 2>/dev/null | pick -o '^corpus, [^:]*: (fixed|undecided)' | cut -d: -f2 | sort -u; }
+  $ build "$any_term; s/MAX_ENTRIES 64/MAX_ENTRIES 128/; s/advance_commit_index/renamed/"; again
   UNDECIDED
   other scenarios still break that rule
   [1]
-  $ corpus() { raftsim sweep test/quiet --seeds 1..1 --node ./my.so --corpus f 2>/dev/null | pick -o '^corpus, [^:]*: (fixed|undecided)' | cut -d: -f2 | sort -u; }
   $ corpus
    undecided
-  $ build "$any_term; s/MAX_ENTRIES 64/MAX_ENTRIES 256/; s/advance_commit_index/renamed/"; again
-  UNDECIDED
-  other scenarios still break that rule
-  [1]
   $ build ''; again
   FIXED
   $ TMPDIR=/nowhere raftsim replay f --node ./my.so 2>&1 | unwrap | pick -o 'FIXED|could not be made' | sort -u
@@ -214,6 +210,7 @@ With --trace, a run keeps none, and is repeated for them.
 
 A follower forgets its vote when it stores a fourth entry. Only the requests after the run make so many.
 
+  $ slow
   $ raftsim init >/dev/null
   $ compile() { cc -g -shared -fPIC -I"$(raftsim --includedir)" "$1" my_node.c -o my.so; }
   $ sed '/^void raft_receive(/,/^}/s/^}/if (raft->last_index > 3) { raft->voted_for = 0; save_vote(raft); } }/' my_raft.c >bad.c

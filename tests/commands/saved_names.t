@@ -10,6 +10,7 @@ A file that raftsim names by itself never replaces that of another failure, and 
 
 ## Two defects of one check keep their saved failures, shrunk scenarios and pages (all)
 
+  $ slow
   $ [ "$(uname -m)" = x86_64 ] && [ -z "$(left_out symbols view)" ] || exit 80
   $ check() { raftsim test --node ./my.so --runs 5 -j 1 -q --stop-after 1 --html pages "$@" &>out; files; files pages; }
   $ build . "$forgets_vote"; check; cksum raftsim-failures/*.json raftsim-failures/shrunk/* pages/*-*.html >first

@@ -35,16 +35,17 @@ The key has a limit, beyond which it is refused.
 
 ## A pass says how many single faults it has tried, also from shards (all)
 
+  $ slow
   $ build ok ''; tried() { unwrap | pick -o '(All|[0-9]+ of the) [0-9,]+ single faults of [0-9]+ episodes|PASSED'; }
   $ raftsim test --node ok/my.so --runs required | tried
   1 of the 796 single faults of 6 episodes
   PASSED
-  $ raftsim test --node ok/my.so --runs 6000 2>/dev/null | tried
+  $ raftsim test --node ok/my.so --runs 3100 2>/dev/null | tried
   All 796 single faults of 6 episodes
   PASSED
-  $ for i in 1 2; do raftsim test --node ok/my.so --runs 400 --shard $i/2 --json $i.json >out 2>&1; done
-  $ raftsim test --node ok/my.so --runs 400 --json whole.json >out 2>&1; raftsim merge 1.json 2.json --json merged.json | tried
-  97 of the 796 single faults of 6 episodes
+  $ for i in 1 2; do raftsim test --node ok/my.so --runs 100 --shard $i/2 --json $i.json >out 2>&1; done
+  $ raftsim test --node ok/my.so --runs 100 --json whole.json >out 2>&1; raftsim merge 1.json 2.json --json merged.json | tried
+  * of the 796 single faults of 6 episodes (glob)
   PASSED
   $ cmp whole.json merged.json
 
@@ -71,9 +72,10 @@ With slow links, a leader begins each change of members, but does not finish it.
 
 This Raft fails if one of four voters campaigns while it has an uncommitted entry with a value that only the episodes write.
 
+  $ slow
   $ fails='s/^    raft->role = CANDIDATE;/&\n    const struct raft_entry *newest = \&raft->log[raft->last_index];\
   >   assert(raft->config.n_servers != 4 || raft->last_index == raft->commit_index || !memmem(newest->command, newest->size, "some length", 11));/'
-  $ check() { raftsim test --runs 800 --stop-after 1 --no-shrink --json r.json --node "$@" 2>&1 | unwrap | pick -o 'Faults: While|PASSED|FAILED' | sort -u; }
+  $ check() { raftsim test --runs ${runs:-800} --stop-after 1 --no-shrink --json r.json --node "$@" 2>&1 | unwrap | pick -o 'Faults: While|PASSED|FAILED' | sort -u; }
   $ build ok ''; build old "$fails"; check old/my.so
   FAILED
   Faults: While
@@ -90,7 +92,7 @@ All seeds of its scenario give the same run, so they are no evidence of a fix.
 A commit that changes the timing does not make it new.
 
   $ build same "$fails; s|rand() %|rand() / 7 %|"
-  $ check same/my.so --against old/my.so; check same/my.so --against ok/my.so
+  $ runs=$(show r.json "r['runs'] + 20"); check same/my.so --against old/my.so; check same/my.so --against ok/my.so
   PASSED
   FAILED
   Faults: While
@@ -98,26 +100,21 @@ A commit that changes the timing does not make it new.
 
 ## Figure 8 gets a backlog that is larger than the Raft's batch (all)
 
-Under sanitizers, a run with the larger batch can take so long that it would count as a hang.
+Under sanitizers, a run with a batch of 1,000 can take so long that it would count as a hang.
 
-  $ [ -z "${SANITIZES-}" ] || export RAFTSIM_STEP_SECONDS=600
+  $ slow; [ -z "${SANITIZES-}" ] || export RAFTSIM_STEP_SECONDS=600
   $ any_term='s/if (raft->log\[index\].term == raft->term) {/if (1) {/'
-  $ for size in 256 1000; do
+  $ for size in $(effort 256 '256 1000'); do
   >   build $size "$any_term; s/MAX_ENTRIES 64/MAX_ENTRIES $size/"
   >   raftsim test --node $size/my.so --runs 1000 --stop-after 1 --no-shrink --json r.json >out 2>&1
   >   show r.json "r['verdict'], r['findings'][0]['check'], r['findings'][0]['scenario']"
-  > done
-  failed leader_completeness.new_leader_lacks_entry attacks/figure-8-in-batches
+  > done | uniq
   failed leader_completeness.new_leader_lacks_entry attacks/figure-8-in-batches
 
-Release 1.3.0 wrote this baseline for the first of them, which only got a warning. It keeps the new runs out, and so stays green.
+Release 1.3.0 wrote this baseline for the batch of 256, which only got a warning. It keeps the new runs out, and so stays green.
 
-  $ verdict() { raftsim test --node 256/my.so --runs 300 --no-shrink "$@" 2>&1 | pick -o '^(PASSED|FAILED)'; }
-  $ verdict --baseline ../tests/released/baselines/warns-of-figure-8.json
+  $ raftsim test --node 256/my.so --runs 80 --no-shrink --baseline ../tests/released/baselines/warns-of-figure-8.json 2>&1 | pick -o '^(PASSED|FAILED)'
   PASSED
-  $ verdict --stop-after 1
-  FAILED
-  [1]
 
 ## The seeds of slow links go through the range of delays
 

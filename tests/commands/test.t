@@ -216,6 +216,7 @@ This Raft declares transfers, and refuses each.
 
 ## A stall is traced to its rule without shrinking (all)
 
+  $ slow
   $ check --node $variants/leader-ignores-higher-terms.so --runs 150 --no-shrink >out
   [1]
   $ causes <out; pick -o '^With the same cause: .*|^The rule [a-z_]*' <out

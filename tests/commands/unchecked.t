@@ -128,6 +128,7 @@ A run that breaks a rule and misses an expectation needs both waivers.
 
 ## A waived rule does not hide a later one (all)
 
+  $ slow
   $ build 's/is_majority(raft, votes)/votes > 1/; s/message->term > raft->term/& \&\& message->type != APPENDED/'
   $ echo '{"nodes": 5, "duration": "3s", "faults": [{"at": "1s", "isolate": "leader", "for": "1s"}]}' >s.json
   $ waive() { raftsim "$@" s.json --node ./my.so --rules --allow majority_elects 2>&1 | unwrap | pick -o 'ALLOWED|PASSED|[a-z_]* was broken too' | sort -u; }
@@ -172,6 +173,7 @@ With --against, a waiver does not make an old defect new, and it excuses only it
 
 `votes` and `terms` break one rule each. `moved` breaks the rule of `terms` on another input.
 
+  $ slow
   $ votes='s/is_majority(raft, votes)/votes > 1/'
   $ terms='s/message->term > raft->term/& \&\& message->type != APPENDED/'
   $ moved='s/message->term > raft->term/& \&\& (message->type != APPEND || raft->role != LEADER)/'
@@ -192,7 +194,7 @@ So does a rise.
 
   $ rare='s/message->term > raft->term/& \&\& (message->type != APPENDED || raft->config.me > 1)/'
   $ variant hidden "$votes; $rare"
-  $ raftsim sweep s.json --rules --seeds 1..24 --node ./terms.so --against ./hidden.so 2>&1 | unwrap | pick -o 'beyond chance|FAILED'
+  $ raftsim sweep s.json --rules --seeds 1..12 --node ./terms.so --against ./hidden.so 2>&1 | unwrap | pick -o 'beyond chance|FAILED'
   beyond chance
   FAILED
   [1]

@@ -5,6 +5,7 @@ It prints each run that says otherwise, with the command that repeats it.
 """
 
 import argparse
+import itertools
 import json
 import os
 import random
@@ -82,11 +83,13 @@ def checks(rafts: Rafts, options: argparse.Namespace):
         for habits in alone + mixes(1 if is_quick else 8, options.seed):
             yield accusations(rafts, raft, habits, 1 if is_quick else 5)
 
+    # The quick test gives each defect two habits, and lets the habits take turns.
+    turns = itertools.cycle(HABITS)
     for name, defect in json.loads((HERE / "planted.json").read_text()).items():
         if is_quick and not defect.get("quick"):
             continue
         raft = rafts.get(name)
-        for habit in HABITS:
+        for habit in itertools.islice(turns, 2 if is_quick else len(HABITS)):
             if habit not in defect.get("off_with", []):
                 yield oversights(rafts, raft, habit, defect)
 

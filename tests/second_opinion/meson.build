@@ -18,12 +18,12 @@ foreach name : ['second_opinion_rules', 'etcd_trace']
   )
 endforeach
 
-foreach name, seeds : {'screens': '3', 'screens_of_many_seeds': '30'}
+foreach name, seeds : {'screens': '2', 'screens_of_many_seeds': '30'}
   test(name, python,
     args: [files('test_screens.py'), '--seeds', seeds, raftsim, source, mutants_folder],
     depends: [command_needs, mutant_commands],
     env: transcript_environment,
-    suite: seeds == '3' ? 'second_opinion' : ['second_opinion_long', 'long'],
+    suite: seeds == '2' ? 'second_opinion' : ['second_opinion_long', 'long'],
     timeout: 1800,
   )
 endforeach

@@ -45,9 +45,11 @@ without_build_notices() {
     sed '/this is done once/d; /waiting for another build/d'
 }
 
-# Leaves a case of thousands of runs out of the quick tests under sanitizers.
+# Begins a case of many runs, which is left out of the quick tests under sanitizers. Meson
+# lets glibc overwrite all memory that is freed, which would double the time of such a case.
 slow() {
     [ -z "${WITHOUT_SLOW-}" ] || exit 80
+    unset MALLOC_PERTURB_
 }
 
 # effort USUAL LONG: prints the first, and with `tools/test --long` the second.

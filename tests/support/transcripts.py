@@ -37,6 +37,7 @@ import subprocess
 import sys
 import tempfile
 from concurrent.futures import ProcessPoolExecutor
+from functools import cache
 from pathlib import Path
 from typing import NamedTuple
 
@@ -100,14 +101,19 @@ def read_cases(file: Path) -> list[Case]:
     return cases
 
 
+@cache
+def caches_of(build: Path) -> dict[str, str]:
+    lines = subprocess.check_output([TOP / "tests/support/caches.sh", build], text=True)
+    return dict(line.split("=", 1) for line in lines.splitlines())
+
+
 def environment(build: Path, scratch: Path) -> dict[str, str]:
     """Returns a case's environment, without the variables of GitHub Actions."""
     variables = {k: v for k, v in os.environ.items() if not k.startswith("GITHUB_")}
     folders = [str(build / name) for name in ("tools", "tests", "tests/mutants")]
     folders.append(str(scratch / "bin"))
     variables["PATH"] = os.pathsep.join([*folders, variables["PATH"]])
-    caches = subprocess.check_output([TOP / "tests/support/caches.sh", build], text=True)
-    variables.update(line.split("=", 1) for line in caches.splitlines())
+    variables.update(caches_of(build))
     variables["XDG_STATE_HOME"] = str(scratch / "state")
     variables["CRAM_PYTHON"] = sys.executable
     return variables
