@@ -10,13 +10,6 @@
 #include "sim/check/checker.h"
 #include "sim/check/evidence.h"
 
-/* Pseudo-properties without a constant in the public enum: that nodes obey
- * their settings, that the user's client programs find nothing wrong, and that
- * nodes keep the contract of sim/node.h. */
-#define SIM_SETTINGS_OBEYED SIM_PROPERTY_COUNT
-#define SIM_CLIENT_PROGRAMS ((enum sim_property)(SIM_PROPERTY_COUNT + 1))
-#define SIM_CONTRACT ((enum sim_property)SIM_MAX_PROPERTIES)
-
 enum sim_check {
 #define CHECK(constant, identifier, property, headline) constant,
 #include "sim/check/checks.def"
@@ -42,11 +35,6 @@ enum sim_check sim_check_named(const char *name);
 
 /* Returns the property that the check belongs to, or SIM_CONTRACT. */
 enum sim_property sim_check_property(enum sim_check check);
-
-/* Returns a pattern of the check's message, such as "node _: READY _, which
- * nobody waits for", by which saved failures can also identify the check.
- * Checks can share a pattern. For a check with none, returns its identifier. */
-const char *sim_check_kind(enum sim_check check);
 
 /* Returns the headline, such as "Leader {a} overwrote its own entry {entry}",
  * or NULL if the check has none. checks.def explains the placeholders. */

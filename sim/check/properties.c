@@ -236,34 +236,33 @@ static const struct {
          "\"keeps_promises\", every request is answered and every feature "
          "works, too.",
          .hidden = NULL, .unit = {"wait for progress", "waits for progress"}},
-    {"settings_obeyed", TITLES("Settings Obeyed", "with \"keeps_promises\""),
-     "A server obeys each setting that its implementation promises to obey, "
-     "such as pre-vote, catch-up and the limits on messages.",
-     .is_promise = true, .unit = {"use of a setting", "uses of settings"}},
-    {"client_programs", TITLES("Client Programs' Checks", "with \"programs\""),
-     "No client program of a server's file exits with a code that reports a "
-     "failure.",
-     .hidden = NULL, .unit = {"exit of a program", "exits of programs"}},
+    [SIM_SETTINGS_OBEYED] =
+        {"settings_obeyed",
+         TITLES("Settings Obeyed", "with \"keeps_promises\""),
+         "A server obeys each setting that its implementation promises to "
+         "obey, "
+         "such as pre-vote, catch-up and the limits on messages.",
+         .is_promise = true, .unit = {"use of a setting", "uses of settings"}},
+    [SIM_CLIENT_PROGRAMS] =
+        {"client_programs",
+         TITLES("Client Programs' Checks", "with \"programs\""),
+         "No client program of a server's file exits with a code that reports "
+         "a "
+         "failure.",
+         .hidden = NULL, .unit = {"exit of a program", "exits of programs"}},
 };
 
-#define N_PROPERTIES (sizeof properties / sizeof *properties)
-static_assert(N_PROPERTIES <= SIM_MAX_PROPERTIES,
-              "struct sim_result has no more room");
-
-uint32_t sim_property_count(void)
-{
-    return N_PROPERTIES;
-}
+static_assert(sizeof properties / sizeof *properties == SIM_PROPERTY_COUNT);
 
 const char *sim_property_name(enum sim_property property)
 {
-    assert((unsigned)property < N_PROPERTIES);
+    assert((unsigned)property < SIM_PROPERTY_COUNT);
     return properties[property].name;
 }
 
 bool sim_property_named(const char *name, enum sim_property *property)
 {
-    for (uint32_t i = 0; i < N_PROPERTIES; i++) {
+    for (uint32_t i = 0; i < SIM_PROPERTY_COUNT; i++) {
         if (strcmp(name, properties[i].name) == 0) {
             *property = (enum sim_property)i;
             return true;
@@ -274,31 +273,31 @@ bool sim_property_named(const char *name, enum sim_property *property)
 
 const char *sim_property_title(enum sim_property property)
 {
-    assert((unsigned)property < N_PROPERTIES);
+    assert((unsigned)property < SIM_PROPERTY_COUNT);
     return properties[property].title;
 }
 
 const char *sim_property_heading(enum sim_property property)
 {
-    assert((unsigned)property < N_PROPERTIES);
+    assert((unsigned)property < SIM_PROPERTY_COUNT);
     return properties[property].heading;
 }
 
 const char *sim_property_unit(enum sim_property property, uint64_t count)
 {
-    assert((unsigned)property < N_PROPERTIES);
+    assert((unsigned)property < SIM_PROPERTY_COUNT);
     return properties[property].unit[count != 1];
 }
 
 const char *sim_property_text(enum sim_property property)
 {
-    assert((unsigned)property < N_PROPERTIES);
+    assert((unsigned)property < SIM_PROPERTY_COUNT);
     return properties[property].text;
 }
 
 bool sim_property_is_promise(enum sim_property property)
 {
-    assert((unsigned)property < N_PROPERTIES);
+    assert((unsigned)property < SIM_PROPERTY_COUNT);
     return properties[property].is_promise;
 }
 
@@ -318,7 +317,7 @@ const char *sim_property_hidden(enum sim_property property,
                     : traits.hides_commits && !is_of_answers) {
         return "it is a " SIM_OPAQUE_NOUN;
     }
-    return (unsigned)property < N_PROPERTIES &&
+    return (unsigned)property < SIM_PROPERTY_COUNT &&
                    properties[property].hidden != NULL
                ? properties[property].hidden(type)
                : NULL;
@@ -329,7 +328,7 @@ void checker__step_properties(struct sim_checker *checker,
 {
     /* Unrolled, the rows without a function cost nothing. */
 #pragma GCC unroll 32
-    for (unsigned i = 0; i < N_PROPERTIES; i++) {
+    for (unsigned i = 0; i < SIM_PROPERTY_COUNT; i++) {
         if (properties[i].step != NULL &&
             (properties[i].outputs == 0 ||
              (seen->kinds & properties[i].outputs) != 0) &&

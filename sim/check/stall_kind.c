@@ -28,22 +28,10 @@ const char *sim_stall_kind_headline(enum sim_stall_kind kind)
     return kinds[kind].headline;
 }
 
-/* Releases whose reports have no name of the kind printed these headlines. */
-static const char *const released_headlines[SIM_STALL_KINDS] = {
-    [SIM_STALL_NO_LEADER] = "No leader was elected in time",
-    [SIM_STALL_NO_COMMIT] = "A leader committed nothing in time",
-    [SIM_STALL_FOLLOWER_BEHIND] = "A follower did not catch up in time",
-    [SIM_STALL_NEVER_CAUGHT_UP] = "never caught up with the leader",
-    [SIM_STALL_NO_WRITE_SERVED] = "No write was answered with OK in time",
-};
-
-enum sim_stall_kind sim_stall_kind_read(const char *name, const char *headline)
+enum sim_stall_kind sim_stall_kind_named(const char *name)
 {
     for (int kind = SIM_STALL_UNNAMED + 1; kind < SIM_STALL_KINDS; kind++) {
-        const char *released = released_headlines[kind];
-        if (name != NULL
-                ? strcmp(name, kinds[kind].name) == 0
-                : released != NULL && strstr(headline, released) != NULL) {
+        if (strcmp(name, kinds[kind].name) == 0) {
             return (enum sim_stall_kind)kind;
         }
     }

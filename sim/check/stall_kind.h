@@ -23,8 +23,7 @@ const char *sim_stall_kind_name(enum sim_stall_kind kind);
  * its subject: "still leads an old term". */
 const char *sim_stall_kind_headline(enum sim_stall_kind kind);
 
-/* Returns the kind of stall with this name in a report. The reports of early
- * releases have no name, so for NULL the headline decides. */
-enum sim_stall_kind sim_stall_kind_read(const char *name, const char *headline);
+/* Returns the kind with that name, or SIM_STALL_UNNAMED. */
+enum sim_stall_kind sim_stall_kind_named(const char *name);
 
 #endif

@@ -390,11 +390,6 @@ sim_clients_longest_given_up(const struct sim_clients *clients,
     return &clients->waits->spans[watched].unanswered;
 }
 
-uint64_t sim_clients_expired(const struct sim_clients *clients)
-{
-    return clients->expired;
-}
-
 static struct sim_latency latency_of(const struct sim_histogram *histogram)
 {
     return (struct sim_latency){

@@ -10,7 +10,7 @@
 #define SIM_WAITS_H
 
 #include "sim/configuration.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 
 #ifdef __cplusplus
 extern "C" {
@@ -165,11 +165,6 @@ struct sim_wait_counts {
     uint64_t late_by[SIM_WAIT_REASON_COUNT];
 };
 
-/* Writes "12 because there was no leader, 3 because disks were slow or failed",
- * the most frequent reason first. Returns `text`. */
-const char *sim_wait_describe_late(const struct sim_wait_counts *counts,
-                                   char text[SIM_WAIT_TEXT_SIZE]);
-
 /* Returns the counts of the window `watched`, with waits open at `now_us`. */
 struct sim_wait_counts
 sim_clients_count_waits(const struct sim_clients *clients, uint32_t watched,
@@ -185,9 +180,6 @@ const struct sim_wait *sim_clients_longest_wait(struct sim_clients *clients,
 const struct sim_wait *
 sim_clients_longest_given_up(const struct sim_clients *clients,
                              uint32_t watched);
-
-/* Returns how many commands got no answer because their session was closed. */
-uint64_t sim_clients_expired(const struct sim_clients *clients);
 
 /* Returns how long answers took, from a request's first attempt on. `kind` is
  * an enum sim_operation or SIM_WAITS_FOR_SESSION. */

@@ -236,27 +236,3 @@ const char *sim_wait_describe(const struct sim_wait *wait,
     add_reason(&out, wait);
     return text;
 }
-
-const char *sim_wait_describe_late(const struct sim_wait_counts *counts,
-                                   char text[SIM_WAIT_TEXT_SIZE])
-{
-    struct sim_text out = sim_text_in(text, SIM_WAIT_TEXT_SIZE);
-    bool is_named[SIM_WAIT_REASON_COUNT] = {false};
-    for (int round = 0; round < SIM_WAIT_REASON_COUNT; round++) {
-        int most = SIM_WAIT_REASON_COUNT;
-        for (int i = 0; i < SIM_WAIT_REASON_COUNT; i++) {
-            if (!is_named[i] && counts->late_by[i] > 0 &&
-                (most == SIM_WAIT_REASON_COUNT ||
-                 counts->late_by[i] > counts->late_by[most])) {
-                most = i;
-            }
-        }
-        if (most == SIM_WAIT_REASON_COUNT) {
-            break;
-        }
-        sim_text_add(&out, "%s%" PRIu64 " because %s", round > 0 ? ", " : "",
-                     counts->late_by[most], reason_wordings[most].text);
-        is_named[most] = true;
-    }
-    return text;
-}

@@ -15,7 +15,7 @@
 #include "sim/check/checker.h"
 #include "sim/expect/listing.h"
 #include "sim/model/log_tree.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "sim/stall/stall.h"
 
 /* The state of the run between two events. */

@@ -18,7 +18,7 @@
 #include "sim/node.h"
 #include "sim/node/traits.h"
 #include "sim/record/timeline.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "sim/stall/stall.h"
 
 struct sim_expectation *sim_expectations_add(struct sim_expectations *list,

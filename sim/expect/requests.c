@@ -15,7 +15,7 @@
 #include "sim/node.h"
 #include "sim/node/traits.h"
 #include "sim/scenario/actions.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 
 /* A longer key or value would widen each row of the expectations. */
 #define MAX_LABEL_SIZE 20u

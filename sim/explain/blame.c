@@ -4,6 +4,7 @@
 
 #include "sim/explain/blame_internal.h"
 #include "sim/model/log_tree.h"
+#include "sim/node.h"
 
 /* A node's last steps reach back so many election timeouts, unless they would
  * be too many to trace. */
@@ -153,10 +154,6 @@ void sim_why_blame(const struct sim_recorder *rec,
     *blame = (struct sim_blame){.rule = NULL};
     if (story->has_breach) {
         blame_violation(rec, story, violation, blame);
-    }
-    if (blame->rule != NULL && sim_rule_named(blame->rule)->checks_position) {
-        const struct sim_rule *misled = sim_rules_find_misled(rec);
-        blame->misled_rule = misled != NULL ? misled->name : NULL;
     }
     if (!blame->led_there && violation != NULL &&
         violation->property != SIM_PROGRESS) {

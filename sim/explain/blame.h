@@ -77,9 +77,6 @@ struct sim_blame {
     /* With `rule`: the kind of the message that breaks it, or else the name
      * from sim_show_way(), which may be NULL. */
     const char *way;
-    /* With a `rule` about the position in a request: the one that a receiver
-     * would have broken if that were true, or NULL. */
-    const char *misled_rule;
     char doubt[320]; /* Why the adapter may be the cause, or ""; doubts.h. */
 
     /* The suspects. The first whose source statement is found is blamed. */

@@ -2,6 +2,7 @@
 
 #include "sim/base/columns.h"
 #include "sim/base/text.h"
+#include "sim/clients/clients.h"
 #include "sim/configuration.h"
 #include "sim/explain/internal.h"
 #include "sim/history/linearizability.h"

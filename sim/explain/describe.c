@@ -3,6 +3,7 @@
 #include <inttypes.h>
 
 #include "sim/base/text.h"
+#include "sim/clients/clients.h"
 #include "sim/configuration.h"
 #include "sim/explain/internal.h"
 #include "sim/model/log_tree.h"

@@ -4,6 +4,7 @@
 #include <stddef.h>
 
 #include "sim/base/text.h"
+#include "sim/clients/clients.h"
 #include "sim/configuration.h"
 #include "sim/explain/internal.h"
 #include "sim/node.h"

@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/configuration.h"
 #include "sim/model/log_tree.h"
+#include "sim/record/timeline.h"
 
 struct why_event_line *why__add_line(struct why_event_log *log, uint32_t record,
                                      enum why_weight weight)

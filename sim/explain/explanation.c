@@ -3,6 +3,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "sim/clients/clients.h"
 #include "sim/configuration.h"
 #include "sim/explain/explanation.h"
 #include "sim/explain/internal.h"

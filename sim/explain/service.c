@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/text.h"
+#include "sim/clients/clients.h"
 #include "sim/clients/misread.h"
 #include "sim/explain/internal.h"
 #include "sim/history/linearizability.h"

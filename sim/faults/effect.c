@@ -5,7 +5,7 @@
 #include "sim/faults/injector_internal.h"
 #include "sim/node/traits.h"
 #include "sim/scenario/action_table.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "sim/trace/event.h"
 #include "sim/world/disk.h"
 #include "sim/world/network.h"

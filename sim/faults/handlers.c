@@ -5,7 +5,7 @@
 #include "sim/clients/service.h"
 #include "sim/faults/injector_internal.h"
 #include "sim/scenario/action_table.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "sim/world/disk.h"
 #include "sim/world/network.h"
 
@@ -331,7 +331,7 @@ static bool send_request(struct sim_injector *injector,
 
 /* --- the table ------------------------------------------------------------ */
 
-static const struct fault_handler handlers[SIM_ACTION_KIND_COUNT] = {
+static const struct fault_handler handlers[] = {
     [SIM_ACTION_CRASH] = {crash, start_again, .is_silent = true},
     [SIM_ACTION_STOP] = {injector__stop, start_again, .is_silent = true},
     [SIM_ACTION_UPGRADE] = {upgrade, start_again, .is_silent = true},
@@ -355,6 +355,7 @@ static const struct fault_handler handlers[SIM_ACTION_KIND_COUNT] = {
     [SIM_ACTION_PROPOSE] = {.apply_at = send_request},
     [SIM_ACTION_READ] = {.apply_at = send_request},
 };
+static_assert(sizeof handlers / sizeof *handlers == SIM_ACTION_KIND_COUNT);
 
 const struct fault_handler *injector__handler(const struct sim_action *action)
 {

@@ -4,7 +4,7 @@
 #include "sim/base/text.h"
 #include "sim/faults/faults_internal.h"
 #include "sim/scenario/action_table.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 
 bool sim_faults_step_struck(const struct sim_faults *faults, uint32_t step)
 {

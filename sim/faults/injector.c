@@ -7,7 +7,7 @@
 #include "sim/configuration.h"
 #include "sim/faults/injector_internal.h"
 #include "sim/scenario/action_table.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "sim/trace/event.h"
 #include "sim/world/network.h"
 

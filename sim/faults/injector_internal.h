@@ -55,7 +55,7 @@ struct fault_stack {
     struct stacked_fault {
         uint32_t slot;   /* the fault's index in sim_injector.items */
         uint64_t serial; /* the fault's; the slot may have been reused */
-    } * items;
+    } *items;
     size_t count, capacity;
     uint64_t until_us; /* The latest end of any of them. */
 };

@@ -4,7 +4,7 @@
 
 #include <stdint.h>
 
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 
 /* Returns the features without which the awaited event cannot happen. */
 uint32_t sim_trigger_needs(const struct sim_trigger *trigger);

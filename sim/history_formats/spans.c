@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/history_formats/formats.h"
 
 /* --- times ---------------------------------------------------------------- */
@@ -37,10 +38,9 @@ static bool read_time(const struct data_value *value,
         uint64_t digit =
             is_written ? (uint64_t)(at[i + (i >= n_whole)] - '0') : 0;
         uint64_t *part = i < point ? &time->whole : &time->fraction;
-        if (*part > (UINT64_MAX - digit) / 10) {
+        if (!sim_append_digit(part, 10, digit)) {
             return false;
         }
-        *part = *part * 10 + digit;
     }
     return true;
 }

@@ -7,9 +7,11 @@
 #include "sim/check/checker.h"
 #include "sim/check/checks.h"
 #include "sim/check/evidence.h"
+#include "sim/clients/clients.h"
+#include "sim/configuration.h"
 #include "sim/liveness/audit_checks.h"
 #include "sim/liveness/progress_internal.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "sim/stall/baseline.h"
 #include "sim/world/network.h"
 

@@ -3,10 +3,10 @@
 #include <assert.h>
 #include <stdint.h>
 
-#include "sim/base/versions.h"
+#include "sim/configuration.h"
 #include "sim/faults/faults.h"
 #include "sim/random/distribution.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "sim/world/cluster.h"
 #include "sim/world/disk.h"
 #include "sim/world/network.h"
@@ -92,10 +92,6 @@ settings_of(const struct sim_cluster *cluster)
  * All nodes that run then have to elect their leaders in the same way. */
 static bool is_timely_now(const struct sim_cluster *cluster)
 {
-    if (!sim_version_has(cluster->version, SIM_SINCE_LASTING_FAULTS)) {
-        return sim_majority_is_timely(cluster);
-    }
-
     const struct sim_node_options *usual = &cluster->scenario->raft;
     const struct sim_node_options *first = settings_of(cluster);
     for (uint32_t node = 1; node <= cluster->n; node++) {

@@ -4,7 +4,6 @@
 #include <stdint.h>
 
 #include "sim/base/text.h"
-#include "sim/base/versions.h"
 #include "sim/check/checks.h"
 #include "sim/clients/clients.h"
 #include "sim/clients/probe.h"
@@ -31,7 +30,6 @@ static bool can_check(const struct sim_progress *progress)
     const struct sim_cluster *cluster = progress->cluster;
     struct sim_tolerance tolerance = progress->tolerance;
     return cluster->scenario->expect.despite_faults && cluster->knows_leaders &&
-           sim_version_has(cluster->version, SIM_SINCE_LASTING_FAULTS) &&
            !cluster->traits.hides_log && !cluster->traits.hides_commits &&
            sim_majority_is_partly_connected(cluster, tolerance.injector) &&
            !sim_majority_tolerates_faults(&tolerance);

@@ -4,7 +4,6 @@
 
 #include "sim/base/event_queue.h"
 #include "sim/base/numbers.h"
-#include "sim/base/versions.h"
 #include "sim/check/checker.h"
 #include "sim/clients/clients.h"
 #include "sim/clients/probe.h"
@@ -210,8 +209,7 @@ static void follow_new_leader(struct sim_progress *progress)
         cluster->scenario->expect.progress_within_us < 2 * SIM_PROBE_TIMEOUT_US;
     if (!is_short || progress->committed || progress->holds_probe ||
         cluster->counts.elections == progress->seen_elections ||
-        cluster->leader == SIM_NONE ||
-        !sim_version_has(cluster->version, SIM_SINCE_PROBE_FOLLOWS)) {
+        cluster->leader == SIM_NONE) {
         return;
     }
 

@@ -156,8 +156,6 @@ struct sim_program_start {
     uint64_t snapshot_keep;  /* Entries to keep before a snapshot. */
     /* When preemption of threads ends, by the node's clock, or 0. */
     uint64_t preempts_until_us;
-    /* The simulated machine's version in a saved failure, to imitate; or 0. */
-    uint32_t machine_version;
     const struct sim_image *image; /* The stored Raft state to start from. */
     struct sim_kernel *kernel;     /* NULL if the node makes no system calls. */
     const struct sim_data *data;   /* The node's own data, sorted by key. */
@@ -232,8 +230,6 @@ struct sim_program {
      * clock is scaled to match the scenario's mean. 0: it uses the latter. */
     uint64_t timeouts_us;
     bool takes_initial; /* It accepts the scenario's /initial state. */
-    /* The first machine version in which it has SIM_FEATURE_READS, or 0. */
-    uint32_t reads_since;
     /* The user's client programs, which create() makes for ids above those of
      * the nodes. Bit i of `hooks`: program i runs after each start of a node.
      */

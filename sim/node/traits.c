@@ -87,12 +87,3 @@ struct sim_exemption sim_exemption_of(const struct sim_node_type *type,
 #include "sim/node/exemptions.def"
     return (struct sim_exemption){NULL, NULL};
 }
-
-uint32_t sim_features_of(const struct sim_node_type *type,
-                         uint32_t machine_version)
-{
-    const struct sim_program *program = sim_program_of(type);
-    bool lacks_reads = program != NULL && machine_version != 0 &&
-                       machine_version < program->reads_since;
-    return type->features & ~(lacks_reads ? (uint32_t)SIM_FEATURE_READS : 0u);
-}

@@ -93,9 +93,4 @@ struct sim_exemption {
 struct sim_exemption sim_exemption_of(const struct sim_node_type *type,
                                       uint32_t number);
 
-/* Returns the type's features in a run that imitates this version of the
- * simulated machine (0: the current one). */
-uint32_t sim_features_of(const struct sim_node_type *type,
-                         uint32_t machine_version);
-
 #endif

@@ -442,14 +442,6 @@ uint32_t sim_rec_count_before(const struct sim_recorder *rec, uint64_t time_us)
     return at;
 }
 
-const struct rec_record *sim_rec_last_before(const struct sim_recorder *rec,
-                                             uint32_t node, uint64_t time_us)
-{
-    uint32_t end = sim_rec_count_before(rec, time_us);
-    uint32_t at = end > 0 ? sim_rec_at(rec, node, end - 1) : REC_NONE;
-    return at != REC_NONE ? sim_rec_get(rec, at) : NULL;
-}
-
 uint32_t sim_rec_last_change(const struct sim_recorder *rec, uint32_t end)
 {
     for (uint32_t at = end; at > 0; at--) {

@@ -319,10 +319,6 @@ struct sim_set sim_rec_heard_from(const struct sim_recorder *rec, uint32_t from,
 /* Returns the number of records before that time. */
 uint32_t sim_rec_count_before(const struct sim_recorder *rec, uint64_t time_us);
 
-/* Returns the node's last START, CRASH or STEP before that time, or NULL. */
-const struct rec_record *sim_rec_last_before(const struct sim_recorder *rec,
-                                             uint32_t node, uint64_t time_us);
-
 /* Returns the last record before `end` in which a leader appended a change of
  * the members, or REC_NONE. */
 uint32_t sim_rec_last_change(const struct sim_recorder *rec, uint32_t end);

@@ -6,6 +6,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/history/linearizability.h"
+#include "sim/node.h"
 #include "sim/record/index.h"
 
 /* Most short runs fit, so their records are never moved. */

@@ -309,36 +309,6 @@ size_t sim_rules_guilty_read(const struct sim_recorder *rec, uint32_t record)
     return position < s.r->n_ready ? position : 0;
 }
 
-static const struct sim_rule *misled_rule(const struct rule_step *s)
-{
-    for (size_t t = 0; t < GROUP_COUNT; t++) {
-        const struct sim_rule *end = groups[t]->rules + groups[t]->count;
-        for (const struct sim_rule *rule = groups[t]->rules; rule < end;
-             rule++) {
-            if (rule->trusts_position && rule->step(s)) {
-                return rule;
-            }
-        }
-    }
-    return NULL;
-}
-
-const struct sim_rule *sim_rules_find_misled(const struct sim_recorder *rec)
-{
-    const struct sim_rule *rule = NULL;
-    for (uint32_t record = 0; rule == NULL && record < rec->n_records;
-         record++) {
-        if (sim_rec_get(rec, record)->kind == REC_STEP &&
-            sim_rules_is_misstated(rec, sim_rec_input(rec, record))) {
-            char buffer[HOW_SIZE];
-            struct sim_text how = sim_text_in(buffer, sizeof buffer);
-            const struct rule_step s = step_of(rec, record, &how);
-            rule = misled_rule(&s);
-        }
-    }
-    return rule;
-}
-
 /* --- messages ------------------------------------------------------------ */
 
 static const struct sim_rule *check_message(const struct rule_message *m,

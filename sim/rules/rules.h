@@ -145,10 +145,6 @@ bool sim_rules_find_more(const struct sim_recorder *rec,
 bool sim_rules_is_misstated(const struct sim_recorder *rec,
                             const struct rec_message *sent);
 
-/* Returns the first rule that the receiver of such a request would have broken
- * if the position were true, or NULL. */
-const struct sim_rule *sim_rules_find_misled(const struct sim_recorder *rec);
-
 /* Returns whether a follower stored the entries of the append_request `sent`
  * where it says, while the leader has the same entries at other indexes. */
 bool rules__is_misplaced(const struct sim_recorder *rec,

@@ -21,8 +21,8 @@
 #include "sim/liveness/progress.h"
 #include "sim/node/traits.h"
 #include "sim/run/internal.h"
-#include "sim/scenario/scenario.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
+#include "sim/scenario/parsed.h"
 #include "sim/world/cluster.h"
 
 #define HIDES_LOG "the node does not show its log"
@@ -40,7 +40,7 @@ static const char *why_no_progress(const struct sim_simulation *simulation)
     if (simulation->progress.n_overloaded > 0) {
         return "the load was too high for a wait to end in time";
     }
-    if (sim_result_evaluated(&simulation->result, SIM_PROGRESS) > 0) {
+    if (simulation->result.evaluated[SIM_PROGRESS] > 0) {
         return NULL;
     }
     return simulation->cluster->traits.lacks_service
@@ -214,7 +214,7 @@ static void remark_rules_left_out(const struct sim_simulation *simulation,
 static void add_promises(struct sim_text *text,
                          const struct sim_simulation *simulation)
 {
-    const struct sim_result *result = &simulation->result;
+    const struct sim_run_result *result = &simulation->result;
     bool has_refused = result->lacks_demotion || result->lacks_return;
     sim_text_put(text,
                  has_refused
@@ -287,7 +287,7 @@ bool sim_is_key_of_check(const char *pointer)
 
 static bool has_regular_end(const struct sim_simulation *simulation)
 {
-    const struct sim_result *result = &simulation->result;
+    const struct sim_run_result *result = &simulation->result;
     return !result->violated && !simulation->is_ended_by_rule &&
            (result->verdict == SIM_VERDICT_AS_EXPECTED ||
             result->verdict == SIM_VERDICT_UNEXPECTED);
@@ -305,7 +305,8 @@ static const char *why_unchecked(const struct sim_simulation *simulation,
                : key->why_unchecked(simulation);
 }
 
-static const char *miss_of(const struct sim_result *result, const char *pointer)
+static const char *miss_of(const struct sim_run_result *result,
+                           const char *pointer)
 {
     for (uint32_t i = 0; i < result->n_unmet; i++) {
         if (strcmp(result->unmet[i].pointer, pointer) == 0) {
@@ -318,7 +319,7 @@ static const char *miss_of(const struct sim_result *result, const char *pointer)
 static void add_key(const struct sim_simulation *simulation,
                     const struct key *key, struct sim_expectations *list)
 {
-    const struct sim_result *result = &simulation->result;
+    const struct sim_run_result *result = &simulation->result;
     uint64_t within_us = simulation->scenario->expect.progress_within_us;
     struct sim_phrase pointer = sim_phrase("/expect/%s", key->name);
     struct sim_phrase title =
@@ -339,7 +340,7 @@ static void add_key(const struct sim_simulation *simulation,
     enum sim_expectation_result outcome = SIM_EXPECTATION_MET;
     if (has_stalled || miss != NULL) {
         outcome = SIM_EXPECTATION_MISSED;
-        sim_text_put(&text, has_stalled ? sim_result_headline(result) : miss);
+        sim_text_put(&text, has_stalled ? result->headline : miss);
     } else if (reason != NULL) {
         outcome = SIM_EXPECTATION_NOT_CHECKED;
         sim_text_put(&text, reason);
@@ -365,7 +366,7 @@ static void add_violation(const struct sim_simulation *simulation,
                           struct sim_expectations *list)
 {
     static const char pointer[] = "/expect/violation";
-    const struct sim_result *result = &simulation->result;
+    const struct sim_run_result *result = &simulation->result;
     enum sim_property property = simulation->scenario->expect.property;
     struct sim_phrase title =
         sim_phrase("violation %s", sim_property_name(property));
@@ -375,7 +376,7 @@ static void add_violation(const struct sim_simulation *simulation,
         item = sim_expectations_add(
             list, pointer, title.text, SIM_EXPECTATION_MET, "at %s: %s",
             sim_instant(result->violation.time_us, SIM_USUAL_DECIMALS).text,
-            sim_result_headline(result));
+            result->headline);
         item->measured = sim_phrase("violated");
         sim_expectation_set_note(item, item->text);
     } else {
@@ -408,7 +409,7 @@ void simulation__remark_unchecked(const struct sim_simulation *simulation,
                                   struct sim_remarks *remarks)
 {
     /* A failure, and --no-checks, have a line of their own in every report. */
-    const struct sim_result *result = &simulation->result;
+    const struct sim_run_result *result = &simulation->result;
     if (result->verdict != SIM_VERDICT_AS_EXPECTED ||
         simulation->cluster->checker == NULL) {
         return;

@@ -4,7 +4,7 @@
 
 #include "sim/base/remarks.h"
 #include "sim/expect/listing.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 
 /* Adds each expectation of a run that is over, with its result. */
 void sim_simulation_list_expectations(const struct sim_simulation *simulation,

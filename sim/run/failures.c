@@ -113,7 +113,7 @@ static bool is_upper_bound(const char *key)
 /* A stall misses what the whole run should have achieved, and a violation of
  * another property misses the expected one. Both say nothing more. A limit that
  * the run has exceeded does.  */
-static bool follows_from_end(const struct sim_result *result,
+static bool follows_from_end(const struct sim_run_result *result,
                              const char *pointer)
 {
     if (strcmp(pointer, "/expect/violation") == 0) {
@@ -139,7 +139,7 @@ static void add_miss(struct sim_failures *failures, const char *pointer,
 }
 
 /* Returns whether the run's verdict has not looked at its expectations. */
-static bool is_stopped(const struct sim_result *result)
+static bool is_stopped(const struct sim_run_result *result)
 {
     return result->verdict != SIM_VERDICT_AS_EXPECTED &&
            result->verdict != SIM_VERDICT_UNEXPECTED;
@@ -170,7 +170,7 @@ static void list_misses_before_stop(struct sim_simulation *simulation,
     sim_expectations_clear(&requests);
 }
 
-static void list_misses(const struct sim_result *result,
+static void list_misses(const struct sim_run_result *result,
                         struct sim_failures *failures)
 {
     for (uint32_t i = 0; i < result->n_unmet; i++) {
@@ -186,7 +186,7 @@ static void list_misses(const struct sim_result *result,
 void sim_simulation_list_failures(struct sim_simulation *simulation,
                                   struct sim_failures *failures)
 {
-    const struct sim_result *result = &simulation->result;
+    const struct sim_run_result *result = &simulation->result;
     const struct sim_expect *expect = &simulation->scenario->expect;
     failures->is_violation_expected =
         result->violated && expect->violation &&

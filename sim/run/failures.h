@@ -7,7 +7,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 
 struct sim_rule_failure {
     const char *rule;       /* Its name, which lives for ever. */

@@ -1,5 +1,6 @@
 #include "sim/run/lost_write.h"
 
+#include "sim/configuration.h"
 #include "sim/history/linearizability.h"
 #include "sim/record/phrases.h"
 

@@ -53,7 +53,7 @@ void sim_simulation_put_evidence(const struct sim_simulation *simulation,
                                  const struct sim_why_story *story,
                                  struct sim_json_writer *json, const char *name)
 {
-    const struct sim_result *result = &simulation->result;
+    const struct sim_run_result *result = &simulation->result;
     struct sim_tables tables = sim_simulation_tables(
         simulation,
         (struct sim_tables_form){SIM_TABLES_USUAL, SIM_EXACT_DECIMALS});
@@ -80,7 +80,7 @@ void sim_simulation_blame(const struct sim_simulation *simulation,
                           const struct sim_why_story *story,
                           struct sim_blame *blame)
 {
-    const struct sim_result *result = &simulation->result;
+    const struct sim_run_result *result = &simulation->result;
     sim_why_blame(simulation->cluster->recorder, story,
                   result->violated ? &result->violation : NULL, blame);
     if (result->violated) {

@@ -6,7 +6,7 @@
 
 #include "sim/base/json_write.h"
 #include "sim/explain/blame.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 
 struct sim_recorder;
 

@@ -10,7 +10,7 @@
 #include "sim/random/distribution.h"
 #include "sim/run/expectations.h"
 #include "sim/run/internal.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "sim/world/network.h"
 
 static void remark_no_reply(const struct sim_simulation *simulation,
@@ -201,7 +201,7 @@ void sim_simulation_remark(struct sim_simulation *simulation,
                         sim_seconds(simulation->vacancy.late_from_us).text,
                         sim_seconds(simulation->vacancy.late_until_us).text);
     }
-    const struct sim_result *result = &simulation->result;
+    const struct sim_run_result *result = &simulation->result;
     if (result->lacks_demotion || result->lacks_return) {
         sim_remarks_add(
             remarks, SIM_REMARK_NOT_CHECKED, "/expect/keeps_promises",

@@ -111,7 +111,7 @@ void sim_simulation_keep_contents(struct sim_simulation *simulation)
     }
 }
 
-uint32_t sim_first_miss(const struct sim_result *result)
+uint32_t sim_first_miss(const struct sim_run_result *result)
 {
     for (uint32_t i = 0; i < result->n_unmet; i++) {
         if (result->unmet_kinds[i] == SIM_UNMET_STEP) {
@@ -129,7 +129,7 @@ static bool has_tables(const struct sim_symptom *symptom)
 struct sim_tables sim_simulation_tables(const struct sim_simulation *simulation,
                                         struct sim_tables_form form)
 {
-    const struct sim_result *result = &simulation->result;
+    const struct sim_run_result *result = &simulation->result;
     const struct sim_cluster *cluster = simulation->cluster;
     const struct sim_symptom symptom = sim_simulation_symptom(
         simulation,
@@ -179,7 +179,7 @@ bool sim_simulation_tell_missed(const struct sim_simulation *simulation,
                                 size_t max_lines, struct sim_why_story *story)
 {
     struct sim_symptom symptoms[SIM_MAX_UNMET];
-    const struct sim_result *result = &simulation->result;
+    const struct sim_run_result *result = &simulation->result;
     if (simulation->cluster->recorder == NULL || result->n_unmet == 0) {
         return false;
     }

@@ -4,7 +4,7 @@
 #define SIM_RUN_SYMPTOMS_H
 
 #include "sim/explain/tables.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 #include "sim/stall/stall.h"
 
 /* Returns the symptom of the result's `unmet[number]`, or of missing progress
@@ -29,7 +29,7 @@ bool sim_simulation_write_tables(const struct sim_simulation *simulation,
 
 /* Returns the number of the miss to explain. A fault that never happened comes
  * first, because the rest may follow from it. */
-uint32_t sim_first_miss(const struct sim_result *result);
+uint32_t sim_first_miss(const struct sim_run_result *result);
 
 /* Returns the number of the step that failed the expectation "keeps_rules",
  * such as by a second vote in a term, or 0. */

@@ -1,7 +1,7 @@
 /* Queries on a parsed scenario: a node's Raft, disk and host settings (the last
  * "by_node" item that names it wins), and whether a scripted fault or a nemesis
  * changes settings or loses durable writes. */
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 
 bool sim_targets_cover(const struct sim_targets *targets, uint32_t node)
 {

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 
 struct draft_value *draft__add(struct draft *draft, struct draft_value *parent,
                                const char *name, enum sim_json_kind kind,

@@ -6,7 +6,7 @@
 #ifndef SIM_DRAWS_H
 #define SIM_DRAWS_H
 
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 
 #ifdef __cplusplus
 extern "C" {

@@ -5,7 +5,7 @@
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "sim/scenario/action_table.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 
 /* Returns whether a partition is like [1, 2] among five nodes, which is often
  * meant as [[1, 2], "rest"]. A user that means it writes [[1], [2]]. */

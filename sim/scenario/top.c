@@ -4,6 +4,7 @@
 #include <stdint.h>
 #include <string.h>
 
+#include "sim/base/numbers.h"
 #include "sim/check/survivable.h"
 #include "sim/scenario/reader.h"
 
@@ -86,8 +87,7 @@ static bool parse_seed(struct scenario_reader *reader,
         if (digit > 15) {
             digit -= 6; /* upper case */
         }
-        fits = *number <= (UINT64_MAX - digit) / base;
-        *number = *number * base + digit;
+        fits = sim_append_digit(number, base, digit);
     }
     if (!fits) {
         sim_json_unfit(&reader->json, value, "a seed of 64 bits", hint);
@@ -346,15 +346,9 @@ static const struct sim_key top_keys[] = {
     {"machine_version", &scenario__count, AT(machine_version), .min = 1,
      .max = UINT32_MAX, .default_text = "",
      .text =
-         "For a Raft behind a kit: the version of the simulated machine "
-         "that `raftsim shrink` made this file on. If raftsim cannot "
-         "simulate that version, it says that a pass proves little. The "
-         "adapters for etcd and libraft also run as in that version, or "
-         "as in version 6 if a shrunk file has none. For any Raft, versions "
-         "up to 8 heal a partial partition at once although the scenario has "
-         "`despite_faults`, and "
-         "the wait of `progress_within` does not turn to a new leader at "
-         "once."},
+         "A label that `raftsim shrink` writes. It does not change the run, "
+         "because raftsim imitates no earlier release. If it is below 9, "
+         "raftsim says that the run may differ from the one that was shrunk."},
     {"compose", &compose, .default_text = "`false`",
      .text = "With `true`, each seed [composes](scenarios.md#composed-faults) "
              "the whole scenario for the node. The file then has no other key "

@@ -2,7 +2,7 @@
 
 #include "sim/base/numbers.h"
 #include "sim/configuration.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "sim/world/network.h"
 
 /* A part explains a wait that is at most this many times as long. */

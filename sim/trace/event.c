@@ -4,7 +4,8 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/scenario/scenario.h"
+#include "sim/configuration.h"
+#include "sim/scenario/parsed.h"
 #include "sim/trace/internal.h"
 
 /* A list of nodes and links is cut after so many bytes. */
@@ -391,7 +392,7 @@ void sim_trace_client_packet(struct sim_trace *trace, uint64_t time_us,
     }
     if (sim_trace_wants_text(trace)) {
         trace->node_type->describe(bytes, size, words);
-        sim_trace_client_event(trace, time_us, "client program %u %s %u  %s",
-                               program, is_request ? "->" : "<-", node, words);
+        sim_trace_event(trace, time_us, "client program %u %s %u  %s", program,
+                        is_request ? "->" : "<-", node, words);
     }
 }

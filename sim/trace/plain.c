@@ -8,7 +8,7 @@
 #include "sim/node.h"
 #include "sim/random/distribution.h"
 #include "sim/scenario/action_table.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 
 /* A longer list of nodes is replaced by their number, so that a line fits. */
 #define MAX_LIST_SIZE 16u

@@ -4,7 +4,6 @@
 #include <stdlib.h>
 
 #include "sim/base/numbers.h"
-#include "sim/base/versions.h"
 #include "sim/kernel/machine_numbers.h"
 #include "sim/world/cluster_internal.h"
 
@@ -163,7 +162,7 @@ bool sim_client_programs_may_write(const struct sim_cluster *cluster)
         may |=
             is_running(machine) && (machine->has_pattern || machine->is_prompt);
     }
-    return may && sim_version_has(cluster->version, SIM_SINCE_CLIENT_WAITS);
+    return may;
 }
 
 bool sim_client_programs_were_refused(const struct sim_cluster *cluster,
@@ -281,7 +280,6 @@ static void start_process(struct sim_cluster *cluster,
         .incarnation = ++machine->incarnation,
         .first_members = &cluster->initial,
         .usual = &cluster->scenario->raft,
-        .machine_version = cluster->version,
         .image = &image,
         .kernel = machine->kernel,
         .applies = &cluster->counts.applies,

@@ -4,7 +4,7 @@
 #ifndef SIM_MESSAGE_RULES_H
 #define SIM_MESSAGE_RULES_H
 
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 
 struct sim_message_rules;
 

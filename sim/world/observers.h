@@ -9,7 +9,7 @@
 
 /* Creates the observers that the options ask for, as fields of the cluster. */
 void observers__new(struct sim_cluster *cluster,
-                    const struct sim_options *options);
+                    const struct sim_run_options *options);
 void observers__free(struct sim_cluster *cluster);
 
 /* --- nodes ---------------------------------------------------------------- */

@@ -5,7 +5,7 @@
 
 #include "sim/node/program.h"
 #include "sim/random/prng.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 
 struct sim_store;
 

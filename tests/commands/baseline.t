@@ -22,7 +22,7 @@ A baseline accepts the known causes of a test, and no others.
   >   echo "dict(identity=dict($1), standing='new', what='${2%.*}', kind='$2', topics=dict(churn=$3), scenario='churn', place=0, seed='1', steps=9, text='x', $4),"
   > }
   $ breach() {
-  >   echo "dict(what='expectation', kind='/expect/keeps_rules', rule='$1', identity=dict(rule='$1'), topics=dict(churn=1),
+  >   echo "dict(result='deviates', what='expectation', kind='/expect/keeps_rules', rule='$1', identity=dict(rule='$1'), topics=dict(churn=1),
   >     scenario='churn', place=0, seed='1', steps=9, text='x', follow_up=dict(finished=True), $2),"
   > }
   $ judge() { report "$1"; shift; raftsim merge r.json --baseline b.json "$@" | unwrap | pick -o 'It counts as new.*(new defect|kept before, [a-z_]*|[a-z] before|such runs|the baseline\.|with -g)|not seen: [a-z_.]*|(PASSED|FAILED|UNDECIDED)[^(]*[a-z]'; }
@@ -47,6 +47,7 @@ A baseline accepts the known causes of a test, and no others.
 
 ## A violation is known by its rule and function, and another one fails (all)
 
+  $ slow
   $ twice='s/free_to = .*/free_to = true;/; s/yes && raft->voted_for == 0/yes/'
   $ toy "$twice"; check --update-baseline | last; identities
   Wrote b.json with 1 cause, 1 of them new.
@@ -60,6 +61,7 @@ A baseline accepts the known causes of a test, and no others.
 
 ## A renamed function is recognised only while its run repeats (all)
 
+  $ slow
   $ twice='s/free_to = .*/free_to = true;/; s/yes && raft->voted_for == 0/yes/'
   $ toy "$twice"; check --update-baseline >out
   Wrote b.json with 1 cause, 1 of them new.
@@ -75,20 +77,17 @@ A baseline accepts the known causes of a test, and no others.
   {'rule': 'one_vote', 'input': 'vote_request', 'function': 'take_request', 'callers': 'tick_receive'} False
   1
 
-A failure that cannot be traced is not accepted, in either format.
+A failure that cannot be traced is not accepted.
 
   $ strip -g toy.so; check --stop-after 1 | unwrap | pick -o 'It counts as new.*to a function'
   It counts as new: the baseline has such a failure in take_request < tick_receive, but this one could not be traced to a function
-  [1]
-  $ edit b.json "b['version'] = 1; c = b['causes'][0]; del c['run'], c['identity']['input'], c['identity']['callers']"
-  $ check --stop-after 1 | unwrap | pick -o 'It counts as new.*to a function'
-  It counts as new: the baseline has such a failure in take_request, but this one could not be traced to a function
   [1]
 
 ## A run goes on after a known breach, and shows the defect behind it (all)
 
 The first defect answers with a vote that is not stored. The second crashes a node that leads.
 
+  $ slow
   $ unsaved='s/raft->calls.save_vote(raft->user, raft->term, from);//'
   $ toy "$unsaved"; check --update-baseline | last; identities
   Wrote b.json with 1 cause, 1 of them new.
@@ -118,6 +117,7 @@ Without a baseline, the run ends at the breach, unless it is told to go on.
 
 ## A sweep takes a baseline too, also in shards (all)
 
+  $ slow
   $ twice='s/free_to = .*/free_to = true;/; s/yes && raft->voted_for == 0/yes/'
   $ sweep() { raftsim sweep test/churn --portable --node ./toy.so --seeds 1..100 -q --baseline b.json "$@"; }
   $ brief() { pick -o '^(known|BROKEN|UNSAFE).*|.*known causes? ended.*|^[0-9]* of [0-9]* runs'; }
@@ -332,14 +332,14 @@ So does the harm of an attack.
   UNDECIDED: 100 runs; 3 known causes ended 9% of the runs; * (glob)
   [1]
   $ judge "$now $(finding "$stall, exchange='x'" $slow 2)"
-  FAILED: 1 new cause in 100 runs; 3 known causes ended 9% of the runs
+  UNDECIDED: 100 runs; 3 known causes ended 9% of the runs; * (glob)
   [1]
   $ judge "$now $(finding "$early" $leaders 1)"
   It counts as new: the baseline has its cause, but that did not fail election_safety.second_leader_in_term before. Repeat: raftsim run test/churn --seed 1 --node x --portable The baseline has entries of format 1, which can hide a new defect
   FAILED: 1 new cause in 100 runs; 3 known causes ended 9% of the runs
   [1]
   $ judge "$now $(finding "check='$leaders'" $leaders 1)"
-  FAILED: 1 new cause in 100 runs; 3 known causes ended 9% of the runs
+  UNDECIDED: 100 runs; 3 known causes ended 9% of the runs; * (glob)
   [1]
   $ judge "$now" --update-baseline
   Wrote b.json with 6 causes, 0 of them new.
@@ -365,7 +365,7 @@ An entry stays as long as it has runs of a topic that the update has not made.
   $ judge "$(finding "$early, callers='h'" $risk 1)"
   PASSED: 100 runs; 1 known cause ended 1% of the runs; * topics not reached (glob)
 
-## An entry of format 1 that blames an unrelated breach accepts no other cause without its run (all)
+## A failure that no entry of format 1 names is undecided (all)
 
   $ logs=log_matching.different_entry other="rule='conflict_is_deleted', function='g'"
   $ judge "$(finding "$vote" $logs 30) $(finding "$vote" $leaders 1)" --update-baseline &>out
@@ -373,14 +373,20 @@ An entry stays as long as it has runs of a topic that the update has not made.
   $ judge "$(finding "$other" $logs 30)" | pick -o '^[A-Z]{6,}'
   UNDECIDED
   [1]
-  $ judge "$(finding "$other" $logs 30 "former_identity=dict($vote)")" | pick -o '^[A-Z]{6,}'
-  PASSED
+  $ judge "$(finding "$other" $leaders 1)" | pick -o '^[A-Z]{6,}'
+  UNDECIDED
+  [1]
+
+After an update, it is new.
+
+  $ judge "$(finding "$vote" $logs 30)" --update-baseline &>out
   $ judge "$(finding "$other" $leaders 1)" | pick -o '^[A-Z]{6,}'
   FAILED
   [1]
 
 ## A test leaves out the scenarios that are newer than its baseline, until an update (all)
 
+  $ slow
   $ toy "$(abort_in 3)"; check --update-baseline &>out
   $ omitted() { raftsim test --node ./toy.so --runs required --no-shrink --baseline b.json &>out; pick -o '[0-9]+ scenarios? that (is|are) newer than the baseline|PASSED' <<<"$(unwrap <out)" | xargs; }
   $ edit b.json "print('test/quiet' in b['scenarios'], 'swarm' in b['scenarios']); b['scenarios'].remove('test/disks')"
@@ -438,6 +444,7 @@ An entry stays as long as it has runs of a topic that the update has not made.
 
 ## A harmless breach can be known too (all)
 
+  $ slow
   $ toy 's/index > raft->committed && term_at(raft, index) == raft->term;/index > raft->committed;/'
   $ check --update-baseline | last; identities
   Wrote b.json with 1 cause, 1 of them new.

@@ -71,9 +71,11 @@
   valid:false line:2 line:3 line:4 line:5 line:6 line:7 line:7
   [2]
 
-What releases took beyond JSON is still taken, and lines are still counted.
+It has to be JSON in UTF-8.
 
-  $ printf '{"comment": "gr\374n\n\t", "command": "./server", "election_timeout_ms": [0150, 300.],
+  $ printf '{"comment": "gr\374n", "command": "./server"}' | refused raftsim check -
+  standard input:1:16: this is not UTF-8
+  $ printf '{"comment": "",\n "command": "./server", "election_timeout_ms": [150, 300],
   >   "addresses": ["{node}:1"], "nodes": [3, 5.5], "state": true}' >good.json
   $ raftsim check good.json | pick -o "^good.json: ok"
   good.json: ok

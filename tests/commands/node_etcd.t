@@ -125,28 +125,17 @@ The request is repeated while the leader is cut off. The library appends an empt
   "verdict":"as_expected"
   "commits":7
   "configurations":1
-  $ raftsim run overlap.json --node etcd --set machine_version=6 --json | members verdict commits configurations
-  "verdict":"as_expected"
-  "commits":3
-  "configurations":1
 
-Releases wrote no version into a scenario that they shrank with an adapter. Such a file runs as it did, and a new one has its version.
+Releases wrote no version into a scenario that they shrank with an adapter. Such a file may give another run, and a new one has its label.
 
-  $ raftsim run overlap.json --node etcd --set shrunk_with=etcd --json | members commits
-  "commits":3
+  $ raftsim run overlap.json --node etcd --set shrunk_with=etcd --json | members commits raftsim_changed
+  "raftsim_changed":true
+  "commits":7
   $ sed 's/"voters": .1, 2./"elections_at_most": 0/' overlap.json >new.json
   $ sed '1s/{/{"shrunk_with": "etcd", /' new.json >old.json
   $ for age in new old; do
   >   raftsim shrink $age.json --node etcd -j 1 -o small-$age.json >out 2>&1
   >   pick -o '"machine_version": [0-9]+' <small-$age.json
   > done
-  "machine_version": 9
-  "machine_version": 6
-
-## A failure of a release replays without them (all)
-
-  $ needs_etcd
-  $ grep -qs 'Version *= "3\.4\.' /usr/share/gocode/src/go.etcd.io/etcd/version/version.go || exit 80
-  $ raftsim replay ../tests/released/etcd-failure.json --node etcd --json | members same_hash
-  "same_hash":true
-  [1]
+  "machine_version": 10
+  "machine_version": 10

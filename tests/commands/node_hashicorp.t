@@ -25,7 +25,7 @@ Its candidates ask for votes while they write their own. Clients only write, bec
 
 ## A write that the disk refuses reaches the library (all)
 
-The leader cannot store a command, and steps down. In runs of earlier versions, it goes down without getting the error.
+The leader cannot store a command, and steps down.
 
   $ scenario '"workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": 1},
   >     {"at": "300ms", "disk": {"nodes": 1, "full": true}, "for": "20ms"}, {"at": "305ms", "propose": {"to": 1, "key": "k"}}]' >full.json
@@ -33,9 +33,6 @@ The leader cannot store a command, and steps down. In runs of earlier versions, 
   $ events
   fails with ENOSPC
   steps down
-  node 1 is down
-  AS EXPECTED
-  $ events --set machine_version=6
   node 1 is down
   AS EXPECTED
 

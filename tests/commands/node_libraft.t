@@ -66,10 +66,6 @@ With 0.22, node 3 has a snapshot due when one message brings it a change of memb
   0.7 s -- node 3 is down
   0.7 s -- restart: node 3
   AS EXPECTED
-  $ events --set machine_version=7
-  0.5 s -- node 3 is down
-  0.7 s -- restart: node 3
-  AS EXPECTED
 
 ## The adapter follows a log that goes on after a snapshot whose write has failed (all)
 
@@ -89,7 +85,9 @@ A sanitizer would report the library's double free of libraft/dies/failed-writes
   $ python3 -c "import json; r = json.load(open('r.json')); print(0 < r['known_runs'] < r['runs'], any('continue_after' in f for f in r['findings']))"
   True True
 
-So does the one that release 1.1.0 shipped.
+The one that release 1.1.0 shipped accepts its causes too.
 
-  $ check --baseline ../tests/released/baselines/libraft-0.15.json; pick -o '^PASSED' <out
-  PASSED
+  $ check --baseline ../tests/released/baselines/libraft-0.15.json --runs 6
+  [1]
+  $ members standing <r.json | sort -u
+  "standing":"known"

@@ -148,7 +148,7 @@ forms that it is given.
 
   $ arguments='%logger{36} %d{yyyy} %-5.9c{short} ${home} [0-9]{3} 127.0.0.{1} {0} {} {literal:node} {literal:{node}}
   >   {all(,){literal:key}{node}} ${node} {{node}} {7000+1} {2*3} x{nodes}'
-  $ arguments=$(echo $arguments) lines; printed | sed -n 's/^argument //p' | unwrap
+  $ arguments=$(echo $arguments); lines; printed | sed -n 's/^argument //p' | unwrap
   %logger{36} %d{yyyy} %-5.9c{short} ${home} [0-9]{3} 127.0.0.1 0 {} {node} {1} {key}1 $1 {1} 7001 6 x1
   $ write=', "headers": ["A: {12} {literal:value} {\"key\":{node}}"]' http; printed | pick ^A:
   A: 12 {value} {"key":1}

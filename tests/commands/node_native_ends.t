@@ -54,16 +54,15 @@ Glue is not asked after the exit.
   $ settings './ends once' '"restart_on_exit": [256],'; refused run
   mine.json:1:123: /restart_on_exit/0: 256 is not a whole number from 0 to 255
 
-## The earlier name of a bare abort still allows it, and still finds it in a saved failure (all)
+## The earlier name of a bare abort finds it in a saved failure, but does not waive it (all)
 
   $ settings './ends abort'; run --allow contract.step_refused_input >out
+  [3]
   $ run --failures saved >out
   [3]
   $ sed -i 's/contract.program_crashed: abort[^"]*/contract.step_refused_input/; s/"machine_version": [0-9]*/"machine_version": 3/' saved/*.json
   $ raftsim replay saved/*.json 2>&1 | pick -o 'STILL FAILING in the same way'
   STILL FAILING in the same way
-  [3]
-  $ settings './ends null'; run --allow contract.step_refused_input >out
   [3]
 
 ## A member that keeps exiting fails the run, although the clients are served (all)

@@ -85,12 +85,6 @@ Nor does the status of a real file, whose copy has another inode and other times
   $ cat .cache/raftsim/formed/*/output | uuid | sort -u - drawn | wc -l
   2
 
-The failures that earlier versions saved need those bytes.
-
-  $ RAFTSIM_PRINTS=1 raftsim run idle.json --set nodes=1 --set machine_version=5 --node mine.json 2>&1 | uuid >drawn
-  $ cat .cache/raftsim/formed/*/output | uuid | sort -u - drawn | wc -l
-  1
-
 ## A thread that spins lets others run, in a way that repeats (all)
 
 Each round prints what its loop had stored when the other thread ran, and the time.

@@ -34,13 +34,11 @@ The native kit starts a server as people do: behind env, behind a script that en
   $ script circle '#!./circle'; starts ./circle; error
   ./circle: its interpreter "./circle" cannot be run: Too many levels of symbolic links
 
-## The file may set the PATH, and the failures of earlier versions have none
+## The file may set the PATH
 
   $ script wrapper 'echo "says $PATH"' 'exec bin/my-server "$@"'
   $ starts 'sh wrapper' '"environment": {"PATH": "/usr/bin"},'; prints
   /usr/bin
-  $ starts 'sh wrapper'; prints --set machine_version=6 | sed 's,.*/usr/bin.*,the default of the shell,'
-  the default of the shell
 
 ## A shim on the PATH is skipped, or named if there is nothing else
 

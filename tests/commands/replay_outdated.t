@@ -1,4 +1,4 @@
-Failures from a raftsim that simulated another machine under the kits. tests/released has
+Failures from a raftsim that simulated another machine. tests/released has
 real ones. The program `picky` makes system calls, and crashes at its timer if FAILS
 divides its seed. `old` saves its failure as such a raftsim did.
 
@@ -13,7 +13,7 @@ divides its seed. `old` saves its failure as such a raftsim did.
   $ old
   one-1.json
   $ raftsim replay f/one-1.json | ending
-  UNDECIDED: raftsim has changed (--node ./picky) The saved run no longer repeats, because raftsim has changed: the file is from a version that simulated streams, files and clocks in another way. A search of its scenario did not find the same failure in 100 runs, with the seeds from 2 on. So it cannot be told whether the defect is still there. Search longer with --search N, or delete the file if 'raftsim test' passes. The recorded failure was: node 1: the program crashed: KeyError
+  UNDECIDED: raftsim has changed (--node ./picky) The run differs from the saved one, and raftsim has changed: the file is from a release that simulated another machine. A search of its scenario did not find the same failure in 100 runs, with the seeds from 2 on. So it cannot be told whether the defect is still there. Search longer with --search N, or delete the file if 'raftsim test' passes. The recorded failure was: node 1: the program crashed: KeyError
   [1]
   $ raftsim replay f/one-1.json --search 3 --json | members exit_code end raftsim_changed runs found
   "exit_code":1
@@ -23,7 +23,7 @@ divides its seed. `old` saves its failure as such a raftsim did.
   "found":false
   [1]
   $ raftsim replay f/one-1.json --search 0 | ending
-  UNDECIDED: raftsim has changed (--node ./picky) The saved run no longer repeats, because raftsim has changed: the file is from a version that simulated streams, files and clocks in another way. So it cannot be told whether the defect is still there. Search longer with --search N, or delete the file if 'raftsim test' passes. The recorded failure was: node 1: the program crashed: KeyError
+  UNDECIDED: raftsim has changed (--node ./picky) The run differs from the saved one, and raftsim has changed: the file is from a release that simulated another machine. So it cannot be told whether the defect is still there. Search longer with --search N, or delete the file if 'raftsim test' passes. The recorded failure was: node 1: the program crashed: KeyError
   [1]
   $ ls f
   one-1.json
@@ -33,7 +33,7 @@ divides its seed. `old` saves its failure as such a raftsim did.
   $ old
   one-1.json
   $ FAILS=7 raftsim replay f/one-1.json | ending
-  STILL FAILING with another seed (--node ./picky) The saved run no longer repeats, because raftsim has changed: the file is from a version that simulated streams, files and clocks in another way. A search of its scenario found the same failure with seed 4, after 3 runs. Saved as f/one-4.json; you can delete the old file. The recorded failure was: node 1: the program crashed: KeyError
+  STILL FAILING with another seed (--node ./picky) The run differs from the saved one, and raftsim has changed: the file is from a release that simulated another machine. A search of its scenario found the same failure with seed 4, after 3 runs. Saved as f/one-4.json; you can delete the old file. The recorded failure was: node 1: the program crashed: KeyError
   [3]
   $ FAILS=7 raftsim replay f/one-1.json --json | members exit_code end found saved
   "exit_code":3
@@ -56,22 +56,38 @@ Another crash is not the same check.
   "found":false
   [1]
   $ ERROR=TypeError FAILS=1 raftsim replay f/one-1.json --search 3 | ending
-  FAILS DIFFERENTLY (--node ./picky) The saved run no longer repeats, because raftsim has changed: the file is from a version that simulated streams, files and clocks in another way. A search of its scenario did not find the same failure in 3 runs, with the seeds from 2 on. 3 of them failed differently. The recorded failure was: node 1: the program crashed: KeyError
+  FAILS DIFFERENTLY (--node ./picky) The run differs from the saved one, and raftsim has changed: the file is from a release that simulated another machine. A search of its scenario did not find the same failure in 3 runs, with the seeds from 2 on. 3 of them failed differently. The recorded failure was: node 1: the program crashed: KeyError
   [3]
 
-## Only a node that makes system calls depends on the version (all)
+## For every kind of node, only a file of today's machine can be fixed (all)
 
-  $ CALLS=false old
+The releases 1.3.0 and 1.4.0 have the label 9. They ran a scenario with an earlier label on the earlier machine.
+
+  $ export CALLS=false; new
   one-1.json
-  $ CALLS=false raftsim replay f/one-1.json | pick -i 'FIXED|changed'
-  FIXED: the same steps no longer fail (--node ./picky)
-  $ new
-  one-1.json
-  $ raftsim replay f/one-1.json | pick -i 'FIXED|changed'
-  FIXED: the same steps no longer fail (--node ./picky)
-  $ sed -i 's/"machine_version": [0-9]*/"machine_version": 999/' f/one-1.json
-  $ raftsim replay f/one-1.json --search 0 | pick '^UNDECIDED'
-  UNDECIDED: raftsim has changed (--node ./picky)
+  $ ends() { # LABEL [LABEL_OF_THE_SCENARIO]
+  >   sed 's/"machine_version": 10/"machine_version": '$1/ f/one-1.json >labelled.json
+  >   [ -z "${2-}" ] || sed -i 's/^  "scenario": {/&"machine_version": '$2,/ labelled.json
+  >   echo "$*:" $(raftsim replay labelled.json --search 0 --json | members exit_code end)
+  > }
+  $ ends 10; ends 10 6; ends 9; ends 9 9; ends 9 6; ends 8; ends 0; ends 999
+  10: "exit_code":0 "end":"fixed"
+  10 6: "exit_code":0 "end":"fixed"
+  9: "exit_code":0 "end":"fixed"
+  9 9: "exit_code":0 "end":"fixed"
+  9 6: "exit_code":1 "end":"outdated"
+  8: "exit_code":1 "end":"outdated"
+  0: "exit_code":1 "end":"outdated"
+  999: "exit_code":1 "end":"outdated"
+
+## The label of a scenario changes no run, and `run` says so
+
+  $ for label in 3 9; do raftsim run one.json --set machine_version=$label --json | members hash; done | uniq | wc -l
+  1
+  $ raftsim run one.json --set machine_version=8 | unwrap | pick -o 'imitates no earlier machine'
+  imitates no earlier machine
+  $ raftsim run one.json --set machine_version=9 | grep -c Note
+  0
   [1]
 
 ## A corpus fails with it, also in its reports
@@ -98,12 +114,12 @@ Another crash is not the same check.
   $ old
   one-1.json
   $ raftsim explain f/one-1.json | pick -A 1 '^Note'
-  Note: raftsim has changed since f/one-1.json was saved, so this is another run, and a pass does not show a fix.
+  Note: raftsim has changed since f/one-1.json was saved, and imitates no earlier machine. So this may be another run, and a pass does not show a fix.
   To search for the failure: raftsim replay f/one-1.json --node ./picky
   [1]
   $ raftsim shrink f/one-1.json -j 1 2>&1 | pick 'reproduced|^Note'
   raftsim: f/one-1.json: the failure could not be reproduced, so it cannot be shrunk (--node ./picky)
-  Note: raftsim has changed since f/one-1.json was saved, so this is another run, and a pass does not show a fix.
+  Note: raftsim has changed since f/one-1.json was saved, and imitates no earlier machine. So this may be another run, and a pass does not show a fix.
   [1]
   $ [ -n "$(left_out view)" ] || raftsim view f/one-1.json -o page.html 2>&1 | pick '^Note' >/dev/null
 
@@ -114,13 +130,13 @@ A shrunk file is a scenario, so it keeps its verdict.
   AS EXPECTED (--node ./picky)
   $ sed /machine_version/d new.json >old.json
   $ raftsim run old.json --node ./picky | pick '^Note|^To search|^AS'
-  Note: raftsim has changed since old.json was shrunk, so this is another run, and a pass does not show a fix.
+  Note: raftsim has changed since old.json was shrunk, and imitates no earlier machine. So this may be another run, and a pass does not show a fix.
   To search for the failure: raftsim test --node ./picky
   AS EXPECTED (--node ./picky)
   $ raftsim run old.json --node ./picky --json | members raftsim_changed
   "raftsim_changed":true
   $ raftsim sweep old.json --seeds 1..1 -j 1 --node ./picky 2>/dev/null | pick '^Note'
-  Note: raftsim has changed since old.json was shrunk, so this is another run, and a pass does not show a fix.
+  Note: raftsim has changed since old.json was shrunk, and imitates no earlier machine. So this may be another run, and a pass does not show a fix.
 
 ## Files of the release, for a Raft in Python (all)
 
@@ -134,7 +150,7 @@ A shrunk file is a scenario, so it keeps its verdict.
   UNDECIDED: raftsim has changed (--node 'python3 threaded.py')
   [1]
   $ with none run python-shrunk.json | pick '^Note'
-  Note: raftsim has changed since python-shrunk.json was shrunk, so this is another run, and a pass does not show a fix.
+  Note: raftsim has changed since python-shrunk.json was shrunk, and imitates no earlier machine. So this may be another run, and a pass does not show a fix.
 
 ## A file of the release, for a Raft in Go (all)
 
@@ -146,44 +162,3 @@ Node 1 wins the first election with some seeds, so the replay itself or the sear
   STILL FAILING
   raftsim has changed
   [1]
-
-## Version 3 differs only for a lab (all)
-
-  $ new; sed -i 's/"machine_version": [0-9]*/"machine_version": 3/' f/one-1.json
-  one-1.json
-  $ raftsim replay f/one-1.json --json | grep -c raftsim_changed
-  0
-  [1]
-  $ sed 's/"stays_alive/"name": "lab", &/' picky >lab; chmod +x lab
-  $ raftsim replay f/one-1.json --node ./lab --json | members raftsim_changed
-  "raftsim_changed":true
-  [1]
-
-## Versions 3 and 4 differ for the Python kit only if threads may be held (all)
-
-  $ new; sed -i 's/"machine_version": [0-9]*/"machine_version": 3/' f/one-1.json
-  one-1.json
-  $ sed 's/"stays_alive/"watches": true, "debugs": true, &/' picky >python; chmod +x python
-  $ raftsim replay f/one-1.json --node ./python --json | grep -c raftsim_changed
-  0
-  [1]
-  $ sed -i 's/^  "scenario": {/&"host": {"preempts": true},/' f/one-1.json
-  $ raftsim replay f/one-1.json --node ./python --json | members raftsim_changed
-  "raftsim_changed":true
-  [1]
-
-## The files of versions 3 and 4 ask the Go kit for its earlier draws
-
-  $ sed -i 's/^    case $line in/&\n    *one_stream*) echo "{\\"crashed\\": \\"Old\\"}" ;;/' picky; new
-  one-1.json
-  $ check() { pick -o '"check":"[^"]*"' | uniq; }
-  $ FAILS=1 raftsim replay f/one-1.json --search 0 --json | check
-  "check":"contract.program_crashed: KeyError"
-  [3]
-  $ sed -i 's/"machine_version": [0-9]*/"machine_version": 3/' f/one-1.json
-  $ raftsim replay f/one-1.json --search 0 --json | check
-  "check":"contract.program_crashed: Old"
-  [3]
-  $ raftsim run one.json --set machine_version=4 --node ./picky --json | check
-  "check":"contract.program_crashed: Old"
-  [3]

@@ -68,21 +68,10 @@ The consent is for that text alone.
   $ echo >>"$copy"; refused raftsim replay f/short-1.json | tail -n 1
   raftsim: cannot write that copy; set XDG_STATE_HOME to an empty folder
 
-## A text that a release has shipped needs no consent of its own (all)
+## A failure without a text takes the current file
 
-  $ save; rm -r state
+  $ save; sed -i '/^  "server_file"/d' f/short-1.json; rm -r state
   short-1.json
-  $ earlier=bin/nodes/servers/earlier/machine-$(sed -n 's/^  "machine_version": \(.*\),/\1/p' f/short-1.json)
-  $ mkdir -p "$earlier"; cp $shipped "$earlier"; change $shipped
-  $ refused raftsim replay f/short-1.json | tail -n 1
-      raftsim replay f/short-1.json --node mine
-  $ replay --node mine 2>/dev/null
-  "same_hash":true
-  [1]
-
-A failure of release 1.0.0 has no text, and its version of the machine selects the file.
-
-  $ sed -i '/^  "server_file"/d' f/short-1.json; rm -r state
   $ replay --node mine 2>/dev/null
   "same_hash":true
   [1]

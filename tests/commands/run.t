@@ -312,7 +312,7 @@ The signal comes when the trace has begun; twice, as from timeout(1).
   testcase classname="raftsim.run" name="missing.json" time="0">
   type="not_run"
   To reproduce it: raftsim check missing.json
-  $ raftsim run good.json --j --junit r.xml --node builtin | members verdict
+  $ raftsim run good.json --json --junit r.xml --node builtin | members verdict
   "verdict":"as_expected"
   $ refused raftsim run good.json --junit good.json
   raftsim: --junit good.json would overwrite a file that is not a JUnit report; choose another name, or remove the file first

@@ -73,7 +73,7 @@ The file is whole, and says what was run.
   $ pick -A 6 '"file"' <raftsim-failures/good-30.json
   "file": "good.json",
   "seed": "30",
-  "machine_version": 9,
+  "machine_version": 10,
   "failure": {
   "what": "died",
   "kind": "killed by SIGSEGV",

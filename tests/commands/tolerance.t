@@ -249,9 +249,6 @@ The restart of all nodes finds the learner's disk corrupted. Before, each burst 
   $ for clients in 0 2; do raftsim run s.json --set workload.clients=$clients | tail -n 1; done
   AS EXPECTED (raftsim's built-in Raft)
   AS EXPECTED (raftsim's built-in Raft)
-  $ raftsim run s.json --set machine_version=8 | pick -o 'violated in step [0-9]+, at [0-9.]* s' | sed 's/step [0-9]*/step N/'
-  violated in step N, at 1.400 s
-  [1]
 
 The probe also asks a new leader during its pause after a refusal.
 

@@ -42,9 +42,6 @@ PUBLIC = {
     "sim/simulation.h": "sim/run",
 }
 
-# The number of headers that sim/ installs. tests/released sees that none of them is gone.
-INSTALLED_HEADERS = 30
-
 # Only these may read the field `program` of a node's type; the last one sets it.
 KNOW_PROGRAMS = ("sim/node/", "sim/world/programs.c", "sim/world/client_programs.c",
                  "tools/command/program/program.c")
@@ -265,17 +262,6 @@ def unlisted_tests(top: Path) -> list[str]:
     return faults
 
 
-def new_installed_headers(top: Path) -> list[str]:
-    """Returns a fault if sim/ installs a further header. Once a release has that, all
-    that it declares is frozen."""
-    text = (top / "sim/meson.build").read_text(encoding="utf-8")
-    lists = "".join(re.findall(r"^sim_\w+_headers = \[(.*?)\]", text, re.M | re.S))
-    count = len(re.findall(r"'[^']+'", lists))
-    if count == INSTALLED_HEADERS and text.count("install_headers(") == 1:
-        return []
-    return [f"sim/meson.build: install just the {INSTALLED_HEADERS} released headers"]
-
-
 def main() -> int:
     """Checks the tree that this file is part of."""
     top = Path(__file__).resolve().parents[2]
@@ -290,7 +276,6 @@ def main() -> int:
     faults += questions_for_programs(top) + writes_to_cluster(top)
     faults += mentions_of_black_boxes(top) + uses_of_own_path(top)
     faults += upward_calls_of_kit(top, layers) + knowledge_of_kit_linux(top)
-    faults += new_installed_headers(top)
     for fault in faults:
         print(fault, file=sys.stderr)
     return 1 if faults else 0

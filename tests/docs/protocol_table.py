@@ -13,17 +13,17 @@ import sys
 
 FOR_KITS = {
     "inputs": "ready",
-    "start": "generation preempts_until_us machine_version day_us",
+    "start": "generation preempts_until_us day_us",
     "answer": "longest_wait_us threads leads unfinished sent_to results claim orders "
     "held polls_at exited invalid doubt guesses",
-    "declaration": "reads_since offers claims shows_variables calls foresees "
+    "declaration": "offers claims shows_variables calls foresees "
     "detects_damage scratch_files takes_initial usual_commands usual_value_bytes "
     "watches watches_ends watches_changes prints_stack marks_prints debugs binary "
     "substituted guesses forks",
 }
 
 # Keys that the kits' page describes in sections of their own, and not in its tables.
-IN_SECTIONS = ("one_stream", "draws_again", "watched", "client_program",
+IN_SECTIONS = ("watched", "client_program",
                "client_programs", "client_successes")
 
 

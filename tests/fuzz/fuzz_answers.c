@@ -10,8 +10,8 @@
 
 #include "sim/base/memory.h"
 #include "sim/explain/why.h"
-#include "sim/scenario/scenario.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/program/child.h"
 #include "tools/command/program/internal.h"
@@ -139,13 +139,14 @@ static void run(const struct sim_scenario *scenario,
 {
     struct sim_trace_sink sink = {drop_line};
     struct sim_why_story story;
-    struct sim_options options = {.seed = 1,
-                                  .node_type = type,
-                                  .checks = true,
-                                  .explain = true,
-                                  .trace = &sink,
-                                  .max_steps = SIM_UNLIMITED};
-    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
+    struct sim_run_options options = {.seed = 1,
+                                      .node_type = type,
+                                      .checks = true,
+                                      .explain = true,
+                                      .trace = &sink,
+                                      .max_steps = SIM_UNLIMITED};
+    struct sim_simulation *simulation =
+        sim_simulation_new_run(scenario, &options);
     if (sim_simulation_advance(simulation, EVENTS) != SIM_VERDICT_RUNNING &&
         sim_simulation_tell_why(simulation, 24, &story)) {
         sim_why_story_free(&story);

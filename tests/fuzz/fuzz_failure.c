@@ -5,7 +5,7 @@
 
 #include "sim/builtin/raft_node.h"
 #include "sim/random/recording.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/replay.h"
 
@@ -17,19 +17,19 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size);
 /* Replays the start of the saved failure with the built-in Raft. */
 static void replay(struct artifact *artifact)
 {
-    struct sim_options options = {.seed = artifact->seed,
-                                  .node_type = &sim_raft_node_type,
-                                  .checks = true,
-                                  .max_steps = artifact->max_steps,
-                                  .max_time_us = artifact->max_time_us,
-                                  .recording = artifact->recording};
+    struct sim_run_options options = {.seed = artifact->seed,
+                                      .node_type = &sim_raft_node_type,
+                                      .checks = true,
+                                      .max_steps = artifact->max_steps,
+                                      .max_time_us = artifact->max_time_us,
+                                      .recording = artifact->recording};
     struct replay printed = {.end = REPLAY_OTHER,
                              .has_recording = artifact->recording != NULL};
     if (printed.has_recording) {
         sim_recording_follow(artifact->recording);
     }
     struct sim_simulation *simulation =
-        sim_simulation_new(artifact->scenario, &options);
+        sim_simulation_new_run(artifact->scenario, &options);
     sim_simulation_advance(simulation, EVENTS);
     if (printed.has_recording) {
         printed.divergence = artifact->recording->parting;

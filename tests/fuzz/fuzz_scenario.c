@@ -6,9 +6,9 @@
 #include <string.h>
 
 #include "sim/builtin/raft_node.h"
+#include "sim/run/simulation.h"
 #include "sim/scenario/expand.h"
-#include "sim/scenario/scenario.h"
-#include "sim/simulation.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/cli/input.h"
 
 /* The limit on the simulator's events for each run. */
@@ -19,13 +19,14 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size);
 /* Returns the hash of the first events of a run with the built-in Raft. */
 static uint64_t hash_of(const struct sim_scenario *scenario, uint64_t seed)
 {
-    struct sim_options options = {.seed = seed,
-                                  .node_type = &sim_raft_node_type,
-                                  .checks = true,
-                                  .max_steps = SIM_UNLIMITED};
-    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
+    struct sim_run_options options = {.seed = seed,
+                                      .node_type = &sim_raft_node_type,
+                                      .checks = true,
+                                      .max_steps = SIM_UNLIMITED};
+    struct sim_simulation *simulation =
+        sim_simulation_new_run(scenario, &options);
     sim_simulation_advance(simulation, EVENTS);
-    uint64_t hash = sim_simulation_result(simulation)->hash;
+    uint64_t hash = sim_simulation_run_result(simulation)->hash;
     sim_simulation_free(simulation);
     return hash;
 }

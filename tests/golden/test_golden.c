@@ -15,7 +15,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/builtin/raft_node.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 
 #define PATH_SIZE 512
 
@@ -62,8 +62,8 @@ static struct text read_file(const char *name)
     return text;
 }
 
-static struct sim_result run(const char *folder, const char *name,
-                             uint64_t seed, struct sim_trace_sink *sink)
+static struct sim_run_result run(const char *folder, const char *name,
+                                 uint64_t seed, struct sim_trace_sink *sink)
 {
     char path[PATH_SIZE];
     snprintf(path, sizeof path, "%s/%s.json", folder, name);
@@ -72,16 +72,17 @@ static struct sim_result run(const char *folder, const char *name,
     struct sim_scenario *scenario =
         sim_scenario_parse(text.bytes, text.size, &seed, &problems);
     cr_assert(scenario != NULL, "%s: %s", path, problems.items[0].message);
-    struct sim_options options = {
+    struct sim_run_options options = {
         .seed = seed,
         .node_type = &sim_raft_node_type,
         .checks = true,
         .trace = sink,
         .max_steps = SIM_UNLIMITED,
     };
-    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
+    struct sim_simulation *simulation =
+        sim_simulation_new_run(scenario, &options);
     sim_simulation_advance(simulation, SIM_UNLIMITED);
-    struct sim_result result = *sim_simulation_result(simulation);
+    struct sim_run_result result = *sim_simulation_run_result(simulation);
     sim_simulation_free(simulation);
     sim_scenario_free(scenario);
     free(text.bytes);
@@ -101,7 +102,7 @@ Test(golden, hashes)
         int fields = sscanf(line, "%63s %" SCNu64 " %" SCNu64 " %" SCNx64, name,
                             &seed, &steps, &hash);
         cr_assert(fields == 4, "not a line of hashes: %s", line);
-        struct sim_result result = run("scenarios", name, seed, NULL);
+        struct sim_run_result result = run("scenarios", name, seed, NULL);
         cr_expect(result.hash == hash && result.steps == steps,
                   "%s, seed %" PRIu64 ": %" PRIu64 " steps, hash %016" PRIx64
                   "; expected %" PRIu64 " steps, hash %016" PRIx64,
@@ -181,7 +182,7 @@ Test(golden, timelines)
         snprintf(header, sizeof header, "# %s/%s.json, seed 7\n",
                  list[i].folder, list[i].name);
         append(&sink.text, header, strlen(header));
-        struct sim_result result =
+        struct sim_run_result result =
             run(list[i].folder, list[i].name, 7, &sink.base);
         cr_expect_eq(result.verdict, SIM_VERDICT_AS_EXPECTED, "%s",
                      list[i].name);

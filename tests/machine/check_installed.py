@@ -93,7 +93,7 @@ def check_links(at: Installed) -> None:
     missing."""
     folder = at.find("share/doc/raftsim/guide").resolve()
     at.run(sys.executable, str(HERE.parent / "docs/check_links.py"), str(folder))
-    for record in HERE.parent.glob("released/*/pages.txt"):
+    for record in HERE.parent.glob("released/record/pages.txt"):
         for place, *names in map(str.split, record.read_text("utf-8").splitlines()):
             for file in (folder / place / n for n in names if n.endswith(".json")):
                 at.expect(f"{file}, which a release installed", True, file.is_file())

@@ -55,8 +55,9 @@ for program in shared static; do
         fail "$program has something of raft/"
     fi
 done
-nm -D --defined-only "$lib/libraftsim.so" | awk '{ print $3 }' |
-    grep -v '^sim_' && fail "these are shown, and should not be"
+for name in $(nm -D --defined-only "$lib/libraftsim.so" | awk '{ print $3 }'); do
+    grep -rqw "$name" "$("$raftsim" --includedir)" || fail "$name is private, but exported"
+done
 
 # Meson has to find the shared library without the help of LD_LIBRARY_PATH.
 LD_LIBRARY_PATH='' PATH=$(dirname "$raftsim"):$PATH "$source/docs/own_tests.py" ||

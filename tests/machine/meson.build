@@ -28,15 +28,13 @@ test('install', find_program('install.sh'),
   timeout: 900,
 )
 
-# An installation over a release leaves none of its old files, and all of the user's.
-if upgrade_missing == ''
-  test('install_over', find_program('../released/install_over.py'),
-    args: meson.project_build_root(),
-    depends: what_is_installed,
-    suite: 'machine',
-    timeout: 600,
-  )
-endif
+# An installation leaves no old file in a kit, and all of the user's.
+test('install_over', find_program('../released/install_over.py'),
+  args: meson.project_build_root(),
+  depends: what_is_installed,
+  suite: 'machine',
+  timeout: 600,
+)
 
 # What `meson setup` leaves out, and with which flags the rest is built.
 test('configure', find_program('configure.sh'), args: ['meson', cc.cmd_array()],

@@ -23,7 +23,7 @@ done
 names=$(for package in "$packages"/*.deb; do
     dpkg-deb -f "$package" Package
 done | xargs)
-[ "$names" = "libraftsim-dev libraftsim-raft-dev libraftsim-raft0 libraftsim0 raftkv raftsim" ] ||
+[ "$names" = "libraftsim-dev libraftsim-raft-dev libraftsim-raft0 libraftsim1 raftkv raftsim" ] ||
     fail "other packages than expected: $names"
 # Who installs the command gets no development files.
 for field in Depends Recommends; do
@@ -46,7 +46,7 @@ raftsim --version | grep -q "$version" || fail "raftsim --version: $(raftsim --v
 [ -s "$scratch/root/usr/share/raftsim/playground.html" ] || fail "no playground"
 "$source/tests/docs/check_links.py" "$scratch/root/usr/share/raftsim"
 released=$(awk '{ for (i = 2; i <= NF; i++) if ($i ~ /[.]json$/) print $1 "/" $i }' \
-    "$source"/tests/released/*/pages.txt)
+    "$source"/tests/released/record/pages.txt)
 for file in $released; do
     [ -f "$scratch/root/usr/share/doc/raftsim/guide/$file" ] || fail "$file is gone"
 done

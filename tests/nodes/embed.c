@@ -32,10 +32,11 @@ int main(int argc, char **argv)
     if (scenario == NULL) {
         return 2;
     }
-    struct sim_options options = {.seed = strtoull(argv[2], NULL, 10),
-                                  .node_type = &raftsim_node_type,
-                                  .checks = true,
-                                  .max_steps = SIM_UNLIMITED};
+    static struct sim_options options; /* zeroed in C and in C++ alike */
+    options.seed = strtoull(argv[2], NULL, 10);
+    options.node_type = &raftsim_node_type;
+    options.checks = true;
+    options.max_steps = SIM_UNLIMITED;
     struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
     while (sim_simulation_advance(simulation, 1000) == SIM_VERDICT_RUNNING) {
     }

@@ -31,20 +31,6 @@ if its server is neither there nor on the PATH.
   FAILED: Progress was violated
   [1]
 
-## A failure that ad35bfd0 saved replays with the etcd-server.json of that release
-
-The case is left out for another build of etcd than the one that failed. Before machine version 7, a run
-in Go depended on the length of the program's path, so this case gives that path 49 to 64 bytes, as it had.
-
-  $ needs etcd; folder=$(mktemp -d /tmp/raftsim-etcd-with-a-path-as-long-as-it-had-XXXXXX)
-  $ cp "$(command -v etcd)" "$folder"
-  $ PATH=$folder:$PATH raftsim replay ../tests/released/etcd-server-failure.json --node etcd-server --search 0 --json >told 2>/dev/null
-  [1]
-  $ rm -r "$folder"
-  $ ! grep -q '"binary_changed":true' told || exit 80
-  $ members same_hash <told
-  "same_hash":true
-
 ## The required runs show the stale read of etcd 3.4.23
 
   $ needs etcd; [ "$(etcd --version | sed -n 1p)" = 'etcd Version: 3.4.23' ] || exit 80
@@ -75,9 +61,8 @@ in Go depended on the length of the program's path, so this case gives that path
   $ calm full.json; pick -o 'made revision|printed no line' <told
   printed no line
 
-## etcd's client program finds values that were not sent, and revisions in parts
+Its own tests show that it finds values that were not sent, and revisions in parts.
 
-  $ needs_client
   $ go_client test -vet=off ../tools/nodes/servers/etcd-client | cut -f 1 | squeeze
   ok
 

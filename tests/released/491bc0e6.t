@@ -86,6 +86,14 @@ Behind a kit, the hash of a run may depend on the version of the language or of 
   end:same same_hash:true
   [1]
 
+## The release's file for hashicorp/raft, which users copy, still builds (all)
+
+  $ command -v go >/dev/null && [ -d /usr/share/gocode/src/github.com/hashicorp/raft ] || exit 80
+  $ git -C ../tests/.. cat-file -e 491bc0e6 2>/dev/null || exit 80
+  $ git -C ../tests/.. archive --prefix=mine/ 491bc0e6:tools/nodes/go/hashicorp | tar -x
+  $ raftsim run leader-crash --portable --node ./mine 2>&1 | pick -o '^AS EXPECTED'
+  AS EXPECTED
+
 ## A failure of etcd (all)
 
   $ [ -z "$(left_out etcd)" ] || exit 80

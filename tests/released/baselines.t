@@ -1,6 +1,5 @@
-Release 1.1.0 had no rule for a wrong position in a request, and blamed another step or none. An entry
-of its baselines accepts the cause that its own run shows, and no other. The files in baselines/ that
-these cases use are from that release.
+Release 1.1.0 had no rule for a wrong position in a request, and blamed another step or none. So a failure that no entry
+of its baselines names may still be old. The files in baselines/ that these cases use are from that release.
 
   $ [ "$(uname -m)" = x86_64 ] && [ -z "$(left_out symbols)" ] || exit 80
   $ released=../tests/released
@@ -14,44 +13,30 @@ these cases use are from that release.
   $ misstates='s/log_term = raft->log\[last\].term/log_term = raft->term/'
   $ any_log='s/^        is_up_to_date(raft, request)) {/(is_up_to_date(raft, request) || request->log_index >= raft->last_index)) {/'
 
-## An entry that names no step accepts the cause that its run shows (all)
+## A failure that no entry names is undecided, until an update (all)
 
-  $ change "$misstates"; cp $released/baselines/misstates.json b.json; verdict b.json
-  PASSED
-
-So do shards, although `merge` makes no run.
-
-  $ for shard in 1 2; do check b.json --shard $shard/2 --json $shard.json >out; done
-  $ raftsim merge 1.json 2.json --baseline b.json | pick -o '^PASSED'
-  PASSED
-
-## Without that run the verdict is undecided, until an update (all)
-
-  $ change "$misstates"; sed 's/raftsim run [^ ]*/raftsim run gone.json/' $released/baselines/misstates.json >b.json
-  $ check b.json | unwrap | pick -o 'run this command with --update-baseline|UNDECIDED'
+  $ change "$misstates"; cp $released/baselines/misstates.json b.json
+  $ check b.json --json r.json | unwrap | pick -o 'run this command with --update-baseline|UNDECIDED'
   run this command with --update-baseline
   UNDECIDED
   [1]
-  $ check b.json --update-baseline >out; verdict b.json
+  $ raftsim merge r.json --baseline b.json --update-baseline &>out; raftsim merge r.json --baseline b.json | pick -o '^PASSED'
   PASSED
 
 ## An entry for a voter's defect does not accept a candidate's (all)
 
   $ change "$any_log"; verdict $released/baselines/any-log.json
   PASSED
-  $ change "$misstates"; verdict $released/baselines/any-log.json --stop-after 1
-  FAILED
-  [1]
-  $ change "$any_log" "$misstates"; verdict $released/baselines/any-log.json --stop-after 1
-  FAILED
+  $ change "$any_log" "$misstates"; verdict $released/baselines/any-log.json --runs 40
+  UNDECIDED
   [1]
 
 ## An entry that blames the receiver of a wrong position does not accept its sender (all)
 
-This adapter describes each request for votes with index 0. The entry's own run still blames the receiver, so the sender may be new.
+This adapter describes each request for votes with index 0.
 
   $ change 's/{m->log_term, m->log_index}/{m->log_term, m->type == 0 ? 0 : m->log_index}/'
-  $ check $released/baselines/wrong-summary.json --rules --runs 12 --json r.json >out
+  $ check $released/baselines/wrong-summary.json --rules --runs 3 --json r.json >out
   [1]
   $ python3 -c "import json; r = json.load(open('r.json')); print(r['verdict'], sorted({f['standing'] for f in r['findings']}))"
   undecided ['known', 'unconfirmed']

@@ -8,10 +8,12 @@
 #ifndef RELEASED_CHECK_H
 #define RELEASED_CHECK_H
 
+#include <stdbool.h>
+
 #ifdef __cplusplus
 #define RELEASED_SAME(a, b) true /* the check in C is enough */
 #else
-#define static_assert _Static_assert
+#include <assert.h>
 #define RELEASED_SAME(a, b) __builtin_types_compatible_p(a, b)
 #endif
 
@@ -22,28 +24,15 @@
      RELEASED_SAME(type, struct sim_node_type) ||                              \
      RELEASED_SAME(type, struct sim_node_options) ||                           \
      RELEASED_SAME(type, struct sim_input) ||                                  \
-     RELEASED_SAME(type, struct sim_result) ||                                 \
-     RELEASED_SAME(type, struct sim_scenario))
+     RELEASED_SAME(type, struct sim_result))
 
 /* These never leave the adapter that was compiled with them. */
 #define RELEASED_HAS_NO_LAYOUT(type)                                           \
     (RELEASED_SAME(type, struct sim_adapter) ||                                \
      RELEASED_SAME(type, struct sim_library))
 
-/* Two releases of libraftsim.so.0 disagree: a6dace16 put a field before the
- * last three of 30b4cc7's struct sim_scenario. The later places hold. */
-#define RELEASED_MOVED(type, from, to)                                         \
-    (RELEASED_SAME(type, struct sim_scenario) &&                               \
-     (((from) == 2372 && (to) == 2376) || ((from) == 2376 && (to) == 2384) ||  \
-      ((from) == 2384 && (to) == 2392)))
-
-/* Two releases may have a function in headers that do not include each other,
- * so its pointer has a number in place of its name. */
-#define RELEASED_JOIN(a, b) a##b
-#define RELEASED_NAME(number) RELEASED_JOIN(released_, number)
 #define FUNCTION(name, type)                                                   \
-    __attribute__((used)) static __typeof__(type) *const RELEASED_NAME(        \
-        __COUNTER__) = name;
+    __attribute__((used)) static __typeof__(type) *const released_##name = name;
 
 /* A macro with parameters is there if the preprocessor replaces its call. */
 #define RELEASED_TEXT(...) #__VA_ARGS__
@@ -63,11 +52,9 @@
                       (RELEASED_GROWS(type) && sizeof(type) > (size)),         \
                   "size of " #type);
 #define FIELD(type, name, offset, kind)                                        \
-    static_assert(                                                             \
-        __builtin_offsetof(type, name) == (offset) ||                          \
-            RELEASED_HAS_NO_LAYOUT(type) ||                                    \
-            RELEASED_MOVED(type, offset, __builtin_offsetof(type, name)),      \
-        "place of " #name " in " #type);
+    static_assert(__builtin_offsetof(type, name) == (offset) ||                \
+                      RELEASED_HAS_NO_LAYOUT(type),                            \
+                  "place of " #name " in " #type);
 #else
 #define VALUE(name, value) static_assert(sizeof(name) > 0, #name);
 #define SIZE(type, size) static_assert(sizeof(type) > 0, #type);

@@ -1,13 +1,10 @@
 """Records what the installed headers of a release declare, for headers.sh.
 
-The record of sim/node.h is RELEASE/sim/node.def. It has the functions, fields,
-enumerators and constants that no earlier record has, and includes the records that have
-the others. A header that has gained nothing gets no record.
+The record of sim/node.h is record/sim/node.def. It has the functions, fields,
+enumerators and constants of that header itself.
 """
 
-import re
 from collections.abc import Iterator
-from functools import cache
 from pathlib import Path
 
 from clang.cindex import (  # type: ignore[import]
@@ -19,7 +16,6 @@ from clang.cindex import (  # type: ignore[import]
     TypeKind,
 )
 
-HERE = Path(__file__).resolve().parent
 RECORDS = (CursorKind.STRUCT_DECL, CursorKind.UNION_DECL)
 
 # native.h and library.h say that these names, and the fields after these, are private.
@@ -81,8 +77,8 @@ def lines_of(cursor: Cursor) -> Iterator[str]:
                 break
 
 
-def parse(top: Path, header: str) -> tuple[list[str], list[str]]:
-    """Returns the lines of a header's own declarations, and the headers it includes."""
+def parse(top: Path, header: str) -> list[str]:
+    """Returns the lines of a header's own declarations."""
     unit = Index.create().parse(
         str(top / header),
         args=["-xc", "-std=c11", "-D_POSIX_C_SOURCE=200809L", f"-I{top}"],
@@ -96,63 +92,14 @@ def parse(top: Path, header: str) -> tuple[list[str], list[str]]:
         is_private = cursor.spelling.startswith(PRIVATE_PREFIXES)
         if place and place.name == str(top / header) and not is_private:
             lines += lines_of(cursor)
-    included = re.findall(r'^#include "(.*)"', (top / header).read_text(), re.MULTILINE)
-    return lines, [each for each in included if not each.startswith(PRIVATE_HEADERS)]
+    return lines
 
 
-def names_in(lines) -> set[str]:
-    """Returns what the lines are about, without types, offsets and values."""
-    return {",".join(line.split(",")[:2 if "FIELD(" in line else 1]) for line in lines}
-
-
-@cache
-def held_by(record: str) -> frozenset[str]:
-    """Returns the lines of a record, and of all that it includes."""
-    lines: set[str] = set()
-    for line in (HERE / record).read_text().splitlines():
-        if line.startswith("#include"):
-            lines |= held_by(line.split('"')[1])
-        elif not line.startswith("#"):
-            lines.add(line)
-    return frozenset(lines)
-
-
-def record(top: Path, release: str, earlier: list[str]) -> None:
+def record(top: Path, folder: Path) -> None:
     """Writes the records of all headers under `top`."""
-    old = [
-        str(path.relative_to(HERE))
-        for folder in earlier for path in sorted((HERE / folder).rglob("*.def"))
-    ]
-
-    @cache
-    def visit(header: str) -> tuple[str, set[str]]:
-        """Returns the latest record of a header, and the names that the header gives."""
-        own, included = parse(top, header)
-        inner = [visit(each) for each in included]
-        names = names_in(own).union(*(given for _, given in inner))
-        path = header.removesuffix(".h") + ".def"
-        includes = [each for each in old if each.partition("/")[2] == path][-1:]
-        held = set().union(*map(held_by, includes))
-        if includes and held >= set(own) and all(
-            given & names_in(held) for _, given in inner
-        ):
-            return includes[0], names
-
-        includes += [each for each, _ in inner]
-        held = held.union(*map(held_by, includes))
-        # A header that has moved finds its lines in the record of its old path.
-        for each in sorted(old, key=lambda each: len(held_by(each))):
-            if names_in(held_by(each)) <= names and held_by(each) & set(own) - held:
-                includes.append(each)
-                held |= held_by(each)
-        lines = ["#pragma once", *(f'#include "{each}"' for each in includes)]
-        lines += [line for line in own if line not in held]
-        file = HERE / release / path
-        file.parent.mkdir(parents=True, exist_ok=True)
-        file.write_text("\n".join(lines) + "\n")
-        return f"{release}/{path}", names
-
     for path in sorted(top.rglob("*.h")):
-        name = str(path.relative_to(top))
-        if not name.startswith(PRIVATE_HEADERS):
-            visit(name)
+        header = str(path.relative_to(top))
+        if not header.startswith(PRIVATE_HEADERS):
+            file = (folder / header).with_suffix(".def")
+            file.parent.mkdir(parents=True, exist_ok=True)
+            file.write_text("".join(line + "\n" for line in parse(top, header)))

@@ -7,19 +7,14 @@ whose calls can fail, with its baseline of format 2.
 
   $ replay() { raftsim replay $stored/saved/$1.json ${2:+--node "$2"} --search 0 --json 2>errors | members end same_hash | xargs; }
 
-`adapter SCRIPT [HEADERS]` builds my.so after sed has edited its Raft. With `bug`, that ignores a failed save of its vote.
+`adapter SCRIPT` builds my.so after sed has edited its Raft. With `bug`, that ignores a failed save of its vote.
 
   $ adapter() {
   >   cp $stored/adapter/* .; sed -i "$1" raft.c
-  >   cc -g -Wall -Wextra -Werror -shared -fPIC -I"${2:-../tests/..}" raft.c node.c -o my.so
+  >   cc -g -Wall -Wextra -Werror -shared -fPIC -I../tests/.. raft.c node.c -o my.so
   > }
   $ bug='s/(!raft->host.save_vote(.*, vote)/& \&\& false/'
   $ verdict() { raftsim test --node ./my.so --runs required --no-shrink -j 1 "$@" 2>&1 | pick -o '^(PASSED|FAILED|UNDECIDED)'; }
-  $ hashes() {
-  >   for name in failed-saves failed-sends little-memory quiet; do
-  >     raftsim run test/$name --seeds 1..2 --portable --node ./my.so --json | grep -o '"hash":"[0-9a-f]*"'
-  >   done
-  > }
 
 ## A failure of the built-in Raft, and one of a program
 
@@ -30,20 +25,11 @@ whose calls can fail, with its baseline of format 2.
   end:same same_hash:true
   [3]
 
-## With today's headers, the adapter makes the runs that it made in the release (all)
+## A failure of an adapter (all)
 
-  $ adapter ''; hashes | diff hashes.txt -
   $ adapter "$bug"; replay adapter ./my.so
   end:same same_hash:true
   [1]
-
-## So it does with the release's headers, and it passes (all)
-
-  $ git -C ../tests/.. cat-file -e e927cb26 2>/dev/null || exit 80
-  $ git -C ../tests/.. archive --prefix=old/ e927cb26 sim/{library{,_calls,_internal,_members},answers,node,configuration}.h | tar -x
-  $ adapter '' old; hashes | diff hashes.txt -
-  $ verdict
-  PASSED
 
 ## The baseline accepts its causes, and no other (all)
 
@@ -52,35 +38,4 @@ whose calls can fail, with its baseline of format 2.
   $ adapter "$bug"'; s/(!raft->host.save_entry(.*, &entry)/& \&\& false/'
   $ verdict --baseline baseline.json --stop-after 1
   FAILED
-  [1]
-
-## A failure behind the kit for Python (all)
-
-Behind a kit, the hash of a run may depend on the version of the language or of the C library.
-
-  $ cp $released/a6dace16/python/*.py .
-  $ DEFECT=even_majority replay python 'python3 threaded.py' | pick -o 'end:\w+'
-  end:same
-  [1]
-
-## A failure behind the kit for Go (all)
-
-  $ [[ $(go version 2>&1) = *go1.19.* ]] || exit 80
-  $ replay go ../tests/nodes/go/raft
-  end:same same_hash:true
-  [1]
-
-## A failure of etcd (all)
-
-  $ [ -z "$(left_out etcd)" ] || exit 80
-  $ grep -qs 'Version *= "3\.4\.' /usr/share/gocode/src/go.etcd.io/etcd/version/version.go || exit 80
-  $ replay etcd etcd
-  end:same same_hash:true
-  [1]
-
-## A failure of libraft (all)
-
-  $ [ -z "$(left_out libraft)" ] && pkg-config --exact-version=0.15.0 raft || exit 80
-  $ replay libraft libraft
-  end:same same_hash:true
   [1]

@@ -45,10 +45,10 @@ baseline of format 3 of the adapter that release 1.2.0 has stored.
   end:same same_hash:true
   [1]
 
-## So it does with the release's headers, and it passes (all)
+## So it does as a binary with the headers of release 1.4.0, and it passes (all)
 
-  $ git -C ../tests/.. cat-file -e f2c8f40b 2>/dev/null || exit 80
-  $ git -C ../tests/.. archive --prefix=old/ f2c8f40b sim/{library{,_calls,_internal,_members},answers,node,configuration}.h | tar -x
+  $ git -C ../tests/.. cat-file -e 491bc0e6 2>/dev/null || exit 80
+  $ git -C ../tests/.. archive --prefix=old/ 491bc0e6 sim/{library{,_calls,_internal,_members},answers,node,configuration}.h | tar -x
   $ adapter '' old; hashes | diff hashes.txt -
   $ verdict
   PASSED

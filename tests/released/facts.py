@@ -1,7 +1,7 @@
 """What a build offers to scripts: options, keys, fields of JSON, checks, and scenarios.
 
 Each function in KINDS returns a set of facts, which are pairs of a group and an item.
-record.py stores those of a release in RELEASE/KIND.txt, and check.py looks for them in
+record.py stores those of a release in record/KIND.txt, and check.py looks for them in
 today's build. A line of such a file has a group, and then some of its items.
 """
 
@@ -42,21 +42,12 @@ WAYS = ("abort", "signal", "exit", "restart", "error", "crashed", "invalid", "no
         "stranger", "unknown_snapshot", "snapshot_term")
 
 
-def releases():
-    """Returns the folders of the releases, oldest first."""
-    return [line[:8] for line in (HERE / "releases.txt").read_text().split()]
-
-
-def recorded(kind, folders):
+def recorded(kind):
     facts = set()
-    for folder in folders:
-        file = HERE / folder / f"{kind}.txt"  # A kind may be newer than the release.
-        for line in file.read_text().splitlines() if file.exists() else []:
-            group, *items = line.split()
-            facts |= {(group, item) for item in items}
-
-    # Older records also list the pages of the manual, whose paths are not a promise.
-    return {(group, item) for group, item in facts if not item.endswith(".md")}
+    for line in (HERE / "record" / f"{kind}.txt").read_text().splitlines():
+        group, *items = line.split()
+        facts |= {(group, item) for item in items}
+    return facts
 
 
 def raftsim(build, *arguments):

@@ -1,14 +1,14 @@
 #!/bin/sh
-# Programs written for a released version still compile, link and run: each
-# released header is included alone and must declare what it declared then
-# (the *.def of each release), and one program uses all of them, in C and in C++.
+# Programs written for the last release still compile, link and run: each of its
+# headers is included alone and must declare what it declared then (record/), and one
+# program uses all of them, in C and in C++.
 #
 # usage: PKG_CONFIG_PATH=... LD_LIBRARY_PATH=... headers.sh CC [OPTION...]
 # The paths lead to the libraries and their .pc files, in the build folder or installed.
 set -eu
 includes=$(pkg-config --cflags raftsim raftsim-raft)
 libraries=$(pkg-config --libs raftsim raftsim-raft)
-soversion=0 # Both libraries have had this one in all releases.
+soversion=0 # That of both libraries in the recorded release.
 source=$(cd "$(dirname "$0")/.." && pwd)
 
 fail() {
@@ -26,18 +26,18 @@ with() {
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 
-# Each header gets a file with its records of all releases, and each library a file with
+# Each header gets a file with its record, and each library a file with
 # all its headers. Only a build with the native kit has raftsim/native.h, and
 # tests/machine/install.sh sees that it does.
 mkdir "$scratch/each" "$scratch/all"
 echo '#include <raftsim/native.h>' >"$scratch/native.c"
 has_native=yes
 with "$includes" "$@" -E "$scratch/native.c" >/dev/null 2>&1 || has_native=
-for record in $(cd "$source/released" && find . -name '*.def' | sort); do
-    path=${record#./*/}
+for record in $(cd "$source/released/record" && find . -name '*.def' | sort); do
+    path=${record#./}
     header=${path%.def}.h
     [ "$header" != raftsim/native.h ] || [ -n "$has_native" ] || continue
-    printf '#include "%s"\n#include "check.h"\n#include "%s"\n' "$header" "$record" |
+    printf '#include "%s"\n#include "check.h"\n#include "%s"\n' "$header" "record/$path" |
         tee -a "$scratch/each/$(echo "${path%.def}" | tr / -).c" \
             >>"$scratch/all/${path%%/*}.c"
 done
@@ -47,7 +47,7 @@ cat >"$scratch/some.json" <<'END'
  "expect": {"elections_at_least": 2, "commits_at_least": 50}}
 END
 
-# build FILES COMPILER...: a program of files of $scratch and user.c, which is
+# build FILES COMPILER...: a program of files of $scratch and embed.c, which is
 # run. Warnings are errors, because a user may compile with -Werror.
 build() {
     files=$1
@@ -55,7 +55,7 @@ build() {
     mkdir "$scratch/program"
     cd "$scratch/program"
     with "$includes" "$@" -Wall -Wextra -Wpedantic -Werror -I "$source/released" \
-        -c "$scratch/$files"/*.c "$source/released/user.c" || fail "$* -c"
+        -c "$scratch/$files"/*.c "$source/nodes/embed.c" || fail "$* -c"
     with "$libraries" "$@" -x none ./*.o "$scratch/node/"*.o -pthread -o user || fail "$*"
     ./user "$scratch/some.json" 5 || fail "$*: the program fails"
     readelf -d user >"$scratch/needs"

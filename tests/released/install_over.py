@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
-"""Installs over each release, with `meson install` and with tools/install.
+"""Installs over an earlier release, with `meson install` and with tools/install.
 
-    install_over.py BUILD [RELEASE...]
+    install_over.py BUILD
 
-The result has to be a fresh installation plus the user's files. Nothing is built: a
-release is only configured, and tools/install finds the files of BUILD in its cache.
+The kits have to be those of a fresh installation, and the user's files have to stay.
+Nothing is built: tools/install finds the files of BUILD in its cache.
 """
 
 import os
@@ -15,13 +15,11 @@ import tempfile
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
-import facts
-from installed_sources import TOP, installed_sources
-
+TOP = Path(__file__).resolve().parents[2]
 USERS_TEXT = b"the user's own\n"
-# The last of these has the name of a file that releases have installed.
-USERS_FILES = ["lib/mine.so", "lib/go/src/raftsim/notes.txt", "share/scenarios/mine.json",
-               "lib/python/raftsim/busy.py"]
+USERS_FILES = ["lib/mine.so", "lib/servers/mine.json", "share/scenarios/mine.json"]
+OLD_FILES = ["lib/go/src/raftsim/gone.go", "lib/go/src/a folder/gone.go",
+             "lib/python/raftsim/busy.py", "lib/python/raftsim/__pycache__/busy.pyc"]
 
 
 def run(*command: str | Path) -> str:
@@ -30,14 +28,6 @@ def run(*command: str | Path) -> str:
     if done.returncode != 0:
         sys.exit(f"{command} failed:\n{done.stdout}")
     return done.stdout
-
-
-def sources_of(release: str, scratch: Path) -> dict[str, Path]:
-    tree = scratch / release
-    run("git", "-C", TOP, "archive", f"--prefix={release}/", "-o", f"{tree}.tar", release)
-    run("tar", "-x", "-f", f"{tree}.tar", "-C", scratch)
-    run("meson", "setup", tree / "build", tree, "-Dtests=disabled", "-Dmutants=disabled")
-    return installed_sources(tree / "build")
 
 
 def contents(folder: Path) -> dict[Path, bytes | None]:
@@ -86,40 +76,29 @@ class Installation:
             elif path not in found or found[path] != wanted[path]:
                 yield f"{path} is missing or different"
 
-    def upgrade(self, old: dict[str, Path], install: Callable[[], str]) -> Iterator[str]:
+    def upgrade(self, install: Callable[[], str]) -> Iterator[str]:
         shutil.rmtree(self.root)
-        for path, source in old.items():
-            self.write(path, source.read_bytes())
+        for path in OLD_FILES:
+            self.write(path, b"")
         users = {self.write(path, USERS_TEXT): USERS_TEXT for path in USERS_FILES}
-
-        is_named = "busy.py: raftsim no longer installs it" in install()
-        if install == self.with_script and not is_named:  # Meson hides that output.
-            yield "the changed file is not named"
+        install()
         yield from self.differences({**self.fresh, **users})
 
 
-def problems(build: Path, releases: list[str], scratch: Path) -> Iterator[str]:
+def problems(build: Path, scratch: Path) -> Iterator[str]:
     here = Installation(build, scratch)
-    for path in installed_sources(build):
-        if not here.file(path).exists():
-            yield f"{path} was taken for an old file"
-
-    for release in releases:
-        old = sources_of(release, scratch)
-        print(f"{release} installed {len(old)} sources")
-        for install in here.with_meson, here.with_script:
-            for each in here.upgrade(old, install):
-                yield f"{release}, {install.__name__}: {each}"
+    for install in here.with_meson, here.with_script:
+        for each in here.upgrade(install):
+            yield f"{install.__name__}: {each}"
 
 
 def main() -> int:
-    if len(sys.argv) < 2:
+    if len(sys.argv) != 2:
         sys.exit(__doc__)
     os.environ["RAFTSIM_NO_INSTALL"] = "yes"
     build = Path(sys.argv[1]).resolve()
-    releases = sys.argv[2:] or facts.releases()
     with tempfile.TemporaryDirectory() as scratch:
-        found = list(problems(build, releases, Path(scratch).resolve()))
+        found = list(problems(build, Path(scratch).resolve()))
     print(*found, f"{len(found)} problems", sep="\n")
     return 1 if found else 0
 

@@ -33,64 +33,19 @@ test('released_facts', find_program('check.py'), args: meson.project_build_root(
   timeout: 120,
 )
 
-# This is today's Raft for the native kit, with glue that has the header of its release.
-released_server = []
-if has_native and has_cpp
-  released_server = executable('server', '../nodes/native/glue.cc',
-    objects: native_server.extract_objects('connection.cc', 'raft.cc', 'server.cc',
-      'storage.cc'),
-    include_directories: [top, include_directories('0acb5896/native')],
-    dependencies: dependency('threads'),
-    cpp_args: native_standard,
-    override_options: native_options,
+foreach name, file : {
+  'released_files': 'stored.t',
+  'released_1_1': 'ad474e2a.t',
+  'released_1_2': 'e927cb26.t',
+  'released_1_3': 'f2c8f40b.t',
+  'released_1_4': '491bc0e6.t',
+  'released_baselines': 'baselines.t',
+}
+  is_quick = file == 'stored.t'
+  test(name, cram, args: [transcripts, files(file)],
+    depends: [is_quick ? raftsim : command_needs, native_programs],
+    env: transcript_environment,
+    suite: is_quick ? 'released' : ['released', 'slower'],
+    timeout: 900,
   )
-endif
-
-test('released_files', cram, args: [transcripts, files('stored.t')],
-  depends: [raftsim, native_programs, released_server],
-  env: transcript_environment,
-  suite: 'released',
-  timeout: 300,
-)
-
-test('released_1_1', cram, args: [transcripts, files('ad474e2a.t')],
-  depends: [command_needs, native_programs, released_server],
-  env: transcript_environment,
-  suite: ['released', 'slower'],
-  timeout: 900,
-)
-
-test('released_1_2', cram, args: [transcripts, files('e927cb26.t')],
-  depends: command_needs,
-  env: transcript_environment,
-  suite: ['released', 'slower'],
-  timeout: 900,
-)
-
-test('released_1_3', cram, args: [transcripts, files('f2c8f40b.t')],
-  depends: command_needs,
-  env: transcript_environment,
-  suite: ['released', 'slower'],
-  timeout: 900,
-)
-
-test('released_1_4', cram, args: [transcripts, files('491bc0e6.t')],
-  depends: command_needs,
-  env: transcript_environment,
-  suite: ['released', 'slower'],
-  timeout: 900,
-)
-
-test('released_baselines', cram, args: [transcripts, files('baselines.t')],
-  depends: command_needs,
-  env: transcript_environment,
-  suite: ['released', 'slower'],
-  timeout: 900,
-)
-
-test('released_versions', cram, args: [transcripts, files('versions.t')],
-  depends: command_needs,
-  env: transcript_environment,
-  suite: ['released', 'slower'],
-  timeout: 900,
-)
+endforeach

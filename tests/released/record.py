@@ -4,8 +4,7 @@
     record.py BUILD
 
 BUILD is a build folder of a clean checkout of the release, with tools/raftsim built. The
-release gets a line in releases.txt, and a folder with all that the earlier ones lack.
-The sources that it installs are added to tools/share/released_files.txt.
+release gets a line in releases.txt, and replaces the former one in record/.
 This needs Debian's python3-clang.
 """
 
@@ -20,16 +19,17 @@ from pathlib import Path
 import declarations
 import facts
 from facts import HERE
-from installed_sources import record_sources
+
+RECORD = HERE / "record"
 
 
 def git(build, *arguments):
     return subprocess.check_output(["git", "-C", build, *arguments], text=True).strip()
 
 
-def write(file, new_facts):
+def write(file, all_facts):
     lines = []
-    for group, pairs in itertools.groupby(sorted(new_facts), lambda fact: fact[0]):
+    for group, pairs in itertools.groupby(sorted(all_facts), lambda fact: fact[0]):
         lines += textwrap.wrap(
             " ".join(item for _, item in pairs), 120, initial_indent=group + " ",
             subsequent_indent=group + " ", break_long_words=False, break_on_hyphens=False,
@@ -37,7 +37,7 @@ def write(file, new_facts):
     file.write_text("".join(line + "\n" for line in lines))
 
 
-def record_headers(build, release, earlier):
+def record_headers(build):
     """Records the headers under the paths by which programs include them."""
     with tempfile.TemporaryDirectory() as top:
         for path, source in facts.installed(build, "/include/").items():
@@ -45,7 +45,7 @@ def record_headers(build, release, earlier):
             copy = Path(top, inner if "/" in inner else f"{package}/{inner}")
             copy.parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(source, copy)
-        declarations.record(Path(top), release, earlier)
+        declarations.record(Path(top), RECORD)
 
 
 def main():
@@ -55,16 +55,13 @@ def main():
     if git(build, "status", "--porcelain", "--", ":/", ":(top,exclude)tests/released"):
         sys.exit(f"record.py: the checkout of {build} has changes; commit them first")
     commit = git(build, "rev-parse", "HEAD")
-    release = commit[:8]
-    earlier = list(itertools.takewhile(lambda each: each != release, facts.releases()))
 
-    (HERE / release).mkdir(exist_ok=True)
+    shutil.rmtree(RECORD)
+    RECORD.mkdir()
     for kind in facts.KINDS:
-        known = facts.recorded(kind.__name__, earlier)
-        write(HERE / release / f"{kind.__name__}.txt", kind(build) - known)
-    record_headers(build, release, earlier)
-    record_sources(build)
-    if release not in facts.releases():
+        write(RECORD / f"{kind.__name__}.txt", kind(build))
+    record_headers(build)
+    if commit not in (HERE / "releases.txt").read_text().split():
         with open(HERE / "releases.txt", "a", encoding="utf-8") as file:
             print(commit, file=file)
 

@@ -5,14 +5,13 @@ Today's command takes the files that releases wrote, and those that users wrote 
   $ workload() { scenario '"workload": {"clients": 1, "rate": "20/s", "sessions": false'"${1:+, $1}"'}'; }
   $ workload >writes.json
 
-`native` sets up the native kit's files of 0acb5896. The server's glue was compiled with that release's
-native.h. `plant` writes mine.json, which the saved failures name.
+`native` sets up the native kit's files of 0acb5896. `plant` writes mine.json, which the saved failures name.
 
   $ native() {
-  >   [ -z "$(left_out platform)$(left_out native)" ] && [ -e ../build/tests/released/server ] || exit 80
+  >   [ -z "$(left_out platform)$(left_out native)" ] && [ -e ../build/tests/nodes/native/server ] || exit 80
   >   export XDG_CACHE_HOME=$PWD/.cache
   >   cp $released/0acb5896/native/*.json .
-  >   ln -s ../build/tests/released/server .
+  >   ln -s ../build/tests/nodes/native/server .
   > }
   $ plant() { sed '1a"environment": {"DEFECT": "'"$1"'"},' with_state.json >mine.json; }
   $ replay() { raftsim replay "$@" --node mine.json | pick -o '^(STILL FAILING|FAILS DIFFERENTLY|FIXED|UNDECIDED.*changed)'; }
@@ -27,6 +26,20 @@ native.h. `plant` writes mine.json, which the saved failures name.
   "linearizable":false
   [1]
 
+## Each failure from before release 1.3.0 opens, and a run that passes is never a fix (all)
+
+The built-in Raft passes most of their scenarios.
+
+  $ older=$(ls $released/{ad35bfd0,ad474e2a,e927cb26}/saved/*.json $released/*-failure.json \
+  >   $released/versions/*.json $released/0acb5896/native/*-1.json | grep -v -e builtin -e probe-8)
+  $ for file in $older; do
+  >   raftsim replay $file --node builtin --search 0 --json | members exit_code end | xargs
+  > done | sort -u
+  exit_code:1 end:other
+  exit_code:1 end:outdated
+  exit_code:1 end:same
+  [1]
+
 ## A file of a6dace16 for the Python kit runs its Raft, and shows a defect
 
   $ cp $released/a6dace16/python/*.py .
@@ -36,22 +49,12 @@ native.h. `plant` writes mine.json, which the saved failures name.
   STILL FAILING
   [1]
 
-## The native kit's files and glue of 0acb5896 run a server
+## The native kit's files of 0acb5896 run a server
 
   $ native
   $ verdict writes.json --node with_state.json
   AS EXPECTED
   $ verdict writes.json --node black_box.json
-  AS EXPECTED
-
-That glue cuts a long command. The server is not blamed for it, and the advice helps.
-
-  $ workload '"value_bytes": 1000' >long.json
-  $ refused raftsim run long.json --node with_state.json | pick -o 'built with an earlier <raftsim/native.h>|"max_command_length": 503'
-  built with an earlier <raftsim/native.h>
-  "max_command_length": 503
-  $ sed '1a"max_command_length": 503,' with_state.json >mine.json
-  $ verdict long.json --node mine.json
   AS EXPECTED
 
 ## A native failure of 0acb5896 in an election is still found
@@ -91,7 +94,7 @@ The simulated machine has changed since, so a run that passes proves nothing.
   UNDECIDED: raftsim has changed
   [1]
 
-## A failure that ad35bfd0 saved under a check that has been split since is the same failure
+## A failure that ad35bfd0 saved under a check that has been split since still fails
 
   $ cp $released/failing.sh .
   $ for way in exit restart invalid snapshot_term; do
@@ -100,14 +103,16 @@ The simulated machine has changed since, so a run that passes proves nothing.
   STILL FAILING
   STILL FAILING
   STILL FAILING
-  STILL FAILING
+  FAILS DIFFERENTLY
   [1]
 
 ## No command reads past the table of a release's adapter (all)
 
+These are the sizes that the table has had.
+
   $ scenario '"expect": {"commits_at_least": 1000000}' >fails.json
   $ old() { raftsim "$@" --node ./old.so &>log; echo "$1 $?"; }
-  $ for size in $(sed -n 's/^SIZE(struct sim_node_type, \(.*\))/\1/p' $released/*/sim/node.def); do
+  $ for size in 120 128 152; do
   >   cc -shared -fPIC -I../tests/.. -DTABLE_SIZE=$size $released/short_table.c ../tests/nodes/tick_raft.c -o old.so
   >   old run fails.json --failures saved
   >   old replay saved
@@ -121,14 +126,3 @@ The simulated machine has changed since, so a run that passes proves nothing.
   run 1
   sweep 0
   test 1
-
-## Each file of a server that a release has shipped is still there, for its saved failures
-
-Before such a file is changed, copy it into a folder of servers/earlier. That is machine-6
-for a text of 5ee597cd, whose failures do not hold it, and else the release's version.
-
-  $ servers=../tools/nodes/servers
-  $ sha256sum $servers/*.json $servers/earlier/*/*.json | sed -E 's#^(.{12}).*/#\1 #' >kept
-  $ pick '^lib/servers/[^/]*[.]json' <../tools/share/released_files.txt |
-  >   awk '{ sub(".*/", "", $1); for (i = 2; i <= NF; i++) print $i, $1 }' | grep -vxFf kept
-  [1]

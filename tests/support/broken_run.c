@@ -5,8 +5,9 @@
 
 #include "tests/support/sim_harness.h"
 
-struct sim_result broken_run(const char *body, const char *violation,
-                             const struct sim_node_type *type, uint64_t seed)
+struct sim_run_result broken_run(const char *body, const char *violation,
+                                 const struct sim_node_type *type,
+                                 uint64_t seed)
 {
     struct harness_options options = {.type = type, .max_steps = 5000000};
     char text[4096];

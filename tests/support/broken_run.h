@@ -2,7 +2,7 @@
 #ifndef TESTS_BROKEN_RUN_H
 #define TESTS_BROKEN_RUN_H
 
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 
 /* Parts of scenarios, with ' in place of ". Three nodes and nothing but the
  * script; elections are quick where it lets timers expire, and rare elsewhere.
@@ -53,7 +53,8 @@
 /* `body` is a scenario without its braces, "description" and "expect", where
  * `violation` is expected: a property's name, or "none". Promises have to be
  * kept. */
-struct sim_result broken_run(const char *body, const char *violation,
-                             const struct sim_node_type *type, uint64_t seed);
+struct sim_run_result broken_run(const char *body, const char *violation,
+                                 const struct sim_node_type *type,
+                                 uint64_t seed);
 
 #endif

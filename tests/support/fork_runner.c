@@ -59,6 +59,7 @@ void criterion_internal_test_setup(void)
     run_abortable(current_test.test->init);
 }
 
+/* NOLINTNEXTLINE(readability-inconsistent-declaration-parameter-name) */
 void criterion_internal_test_main(void (*function)(void))
 {
     run_abortable(function);
@@ -70,6 +71,7 @@ void criterion_internal_test_teardown(void)
     run_abortable(current_test.suite != NULL ? current_test.suite->fini : NULL);
 }
 
+/* NOLINTNEXTLINE(readability-inconsistent-declaration-parameter-name) */
 void criterion_send_assert(struct criterion_assert_stats *assertion)
 {
     if (!assertion->passed) {
@@ -93,6 +95,7 @@ void cri_asserts_passed_incr(void)
 {
 }
 
+/* NOLINTNEXTLINE(readability-inconsistent-declaration-parameter-name) */
 void cr_log(enum criterion_severity severity, const char *format, ...)
 {
     va_list arguments;

@@ -61,13 +61,13 @@ char *harness_read_file(const char *name, size_t *size)
     return text;
 }
 
-struct sim_result harness_run(const char *text, uint64_t seed,
-                              const struct harness_options *options)
+struct sim_run_result harness_run(const char *text, uint64_t seed,
+                                  const struct harness_options *options)
 {
     const struct harness_options usual = {.type = NULL};
     options = options == NULL ? &usual : options;
     struct sim_scenario *scenario = harness_parse(text, seed);
-    struct sim_options how = {
+    struct sim_run_options how = {
         .seed = seed,
         .node_type =
             options->type != NULL ? options->type : &sim_raft_node_type,
@@ -80,17 +80,17 @@ struct sim_result harness_run(const char *text, uint64_t seed,
         *options->trace = (struct harness_text){.base = {take_line}};
         how.trace = &options->trace->base;
     }
-    struct sim_simulation *simulation = sim_simulation_new(scenario, &how);
+    struct sim_simulation *simulation = sim_simulation_new_run(scenario, &how);
     uint64_t slice = options->slice > 0 ? options->slice : UINT64_MAX;
     while (sim_simulation_advance(simulation, slice) == SIM_VERDICT_RUNNING) {
     }
-    struct sim_result result = *sim_simulation_result(simulation);
+    struct sim_run_result result = *sim_simulation_run_result(simulation);
     sim_simulation_free(simulation);
     sim_scenario_free(scenario);
     return result;
 }
 
-bool harness_unmet(const struct sim_result *result, const char *pointer)
+bool harness_unmet(const struct sim_run_result *result, const char *pointer)
 {
     for (uint32_t i = 0; i < result->n_unmet; i++) {
         if (strcmp(result->unmet[i].pointer, pointer) == 0) {
@@ -110,7 +110,7 @@ struct rig *rig_new(const char *text, uint64_t seed,
     rig->queue = sim_event_queue_new();
     rig->trace.base.line = take_line;
     rig->prng = sim_prng_stream(seed, SIM_STREAM_FAULT, 1000, 0);
-    struct sim_options options = {
+    struct sim_run_options options = {
         .seed = seed,
         .node_type = type != NULL ? type : &sim_raft_node_type,
         .checks = type == NULL,

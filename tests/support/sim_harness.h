@@ -15,7 +15,7 @@
 #include "sim/builtin/raft_node.h"
 #include "sim/faults/faults.h"
 #include "sim/faults/injector.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 #include "sim/world/cluster.h"
 
 /* Collects the text of a trace, with a NUL at its end. */
@@ -45,11 +45,11 @@ struct harness_options {
 };
 
 /* Runs a scenario to its end; `options` may be NULL. */
-struct sim_result harness_run(const char *text, uint64_t seed,
-                              const struct harness_options *options);
+struct sim_run_result harness_run(const char *text, uint64_t seed,
+                                  const struct harness_options *options);
 
 /* Whether `result` holds an unmet expectation at `pointer`. */
-bool harness_unmet(const struct sim_result *result, const char *pointer);
+bool harness_unmet(const struct sim_run_result *result, const char *pointer);
 
 /* --- the rig -------------------------------------------------------------- */
 

@@ -7,7 +7,8 @@
 #include <string.h>
 
 #include "sim/base/text.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
+#include "sim/simulation.h"
 #include "tests/support/sim_harness.h"
 
 struct told why_told(const char *body, const struct sim_node_type *type,
@@ -18,18 +19,19 @@ struct told why_told(const char *body, const struct sim_node_type *type,
         snprintf(text, sizeof text, "{'description': 'For a test.', %s}", body);
     cr_assert(size > 0 && (size_t)size < sizeof text);
     struct sim_scenario *scenario = harness_parse(text, seed);
-    struct sim_options options = {
+    struct sim_run_options options = {
         .seed = seed,
         .node_type = type != NULL ? type : &sim_raft_node_type,
         .checks = true,
         .explain = true,
         .max_steps = 5000000,
     };
-    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
+    struct sim_simulation *simulation =
+        sim_simulation_new_run(scenario, &options);
     while (sim_simulation_advance(simulation, UINT64_MAX) ==
            SIM_VERDICT_RUNNING) {
     }
-    struct told told = {.result = *sim_simulation_result(simulation)};
+    struct told told = {.result = *sim_simulation_run_result(simulation)};
     told.told = sim_simulation_tell_why(simulation, max_lines, &told.story);
     sim_simulation_free(simulation);
     sim_scenario_free(scenario);

@@ -3,10 +3,10 @@
 #define TESTS_WHY_HARNESS_H
 
 #include "sim/explain/why.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 
 struct told {
-    struct sim_result result;
+    struct sim_run_result result;
     bool told; /* there was something to tell */
     struct sim_why_story story;
 };

@@ -1,28 +1,21 @@
-# The first release and today's raft/ in one cluster, where the release is in this
-# clone.
-releases = import('fs').read('../released/releases.txt').split()
+# The last release and today's raft/ in one cluster, where the release is in this clone.
+release = import('fs').read('../released/releases.txt').split()[-1]
 git = find_program('git', required: false)
 upgrade_missing = ''
-libraries = []
 if not git.found()
   upgrade_missing = 'git is missing'
 elif run_command(git, '-C', meson.project_source_root(), 'cat-file', '-e',
-    releases[0] + '^{commit}', check: false).returncode() != 0
-  upgrade_missing = 'the first release is not in this clone'
+    release + '^{commit}', check: false).returncode() != 0
+  upgrade_missing = 'the last release is not in this clone'
 endif
 
 if upgrade_missing == ''
-  # The first release and the last two are built, so that the cost does not grow.
-  foreach release : [releases[0], releases[-2], releases[-1]]
-    name = release == releases[0] ? 'released' : release.substring(0, 7)
-    libraries += custom_target(name,
-      input: 'released.sh',
-      output: name + '.so',
-      command: ['sh', '@INPUT@', meson.project_source_root(), release, '@OUTPUT@',
-        meson.get_compiler('c').cmd_array()],
-    )
-  endforeach
-  released = libraries[0]
+  released = custom_target('released',
+    input: 'released.sh',
+    output: 'released.so',
+    command: ['sh', '@INPUT@', meson.project_source_root(), release, '@OUTPUT@',
+      meson.get_compiler('c').cmd_array()],
+  )
   today = shared_module('today', builtin_sources,
     name_prefix: '',
     c_args: '-Dsim_raft_node_type=raftsim_node_type',
@@ -60,13 +53,9 @@ if upgrade_missing == ''
   endforeach
 endif
 
-# The quick test compares today's library with the last release, and the whole one with
-# all three. Without the releases, today's library is held to its share alone.
+# Without the release, today's library is held to its share alone.
 foreach name, whole : sanitizes ? {} : {'pace': false, 'pace_whole': true}
-  nodes = ['builtin']
-  if libraries != []
-    nodes = [today, whole ? libraries : libraries[-1]]
-  endif
+  nodes = upgrade_missing == '' ? [today, released] : ['builtin']
   test(name, find_program('pace.py'),
     args: [whole ? '--whole' : [], raftsim, nodes],
     priority: 5,

@@ -14,13 +14,8 @@ git -C "$source" archive -o "$room/tree.tar" "$release" raft sim
 tar -x -f "$room/tree.tar" -C "$room"
 output=$(realpath "$output")
 cd "$room"
-if [ -d sim/builtin ]; then
-    adapter="sim/builtin/*.c sim/base/*.c sim/node/*.c sim/random/*.c"
-else
-    adapter="sim/raft_node*.c sim/configuration.c sim/memory.c"
-fi
 # What an adapter exports is named so. The warnings of later compilers are not for
 # a release.
-# shellcheck disable=SC2086  # patterns
 "$@" -std=c11 -O1 -g -w -shared -fPIC -Wl,-Bsymbolic,--no-undefined -I . \
-    -Dsim_raft_node_type=raftsim_node_type raft/*.c $adapter -o "$output"
+    -Dsim_raft_node_type=raftsim_node_type raft/*.c \
+    sim/builtin/*.c sim/base/*.c sim/node/*.c sim/random/*.c -o "$output"

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Servers of the first release and of today work together while a cluster is
+# Servers of the last release and of today work together while a cluster is
 # upgraded, while it is taken back, and in any mix.
 # usage: test.sh RAFTSIM NODES SEEDS, from the top of the tree
 set -eu

@@ -16,8 +16,8 @@
 #include "sim/record/recorder.h"
 #include "sim/rules/rules.h"
 #include "sim/run/records.h"
-#include "sim/scenario/scenario.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
+#include "sim/scenario/parsed.h"
 #include "tools/benchmark/meter.h"
 
 #define MAX_RULES 128u
@@ -87,18 +87,19 @@ int main(int argc, char **argv)
 
     const struct sim_node_type type =
         argc > 2 ? load(argv[2]) : sim_raft_node_type;
-    const struct sim_options options = {.seed = seed,
-                                        .node_type = &type,
-                                        .checks = true,
-                                        .explain = true,
-                                        .max_steps = SIM_UNLIMITED};
-    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
+    const struct sim_run_options options = {.seed = seed,
+                                            .node_type = &type,
+                                            .checks = true,
+                                            .explain = true,
+                                            .max_steps = SIM_UNLIMITED};
+    struct sim_simulation *simulation =
+        sim_simulation_new_run(scenario, &options);
     while (sim_simulation_advance(simulation, 1024) == SIM_VERDICT_RUNNING) {
     }
 
     uint64_t breaches[MAX_RULES] = {0};
     measured(sim_simulation_recorder(simulation), breaches);
-    print_counts(sim_simulation_result(simulation)->steps, breaches);
+    print_counts(sim_simulation_run_result(simulation)->steps, breaches);
     sim_simulation_free(simulation);
     sim_scenario_free(scenario);
     return 0;

@@ -1,24 +1,6 @@
-# The programs that 'raftsim help' and 'raftsim init' write out.
-samples = []
-foreach name, file : {
-  'template': '../nodes/template.py',
-  'example': '../nodes/python/example/my_raft.py',
-  'example_node': '../nodes/python/example/my_node.py',
-  'example_c': '../nodes/example/my_raft.c',
-  'example_c_header': '../nodes/example/my_raft.h',
-  'example_c_node': '../nodes/example/my_node.c',
-}
-  samples += custom_target(name,
-    input: file,
-    output: name + '.c',
-    command: [find_program('cli/embed.py'), '@INPUT@', 'help_' + name + '_text'],
-    capture: true,
-  )
-endforeach
-
 subdir('view')
 
-command_sources = [samples, view_sources]
+command_sources = [view_sources]
 subdir('cli')
 subdir('process')
 subdir('guard')

@@ -40,7 +40,7 @@ bool error_line_needs_site(const char *signature, size_t capacity);
  * signature loses its end and the site its beginning. */
 void error_line_add_site(char *signature, size_t capacity, const char *site);
 
-/* Returns whether `name` is `base` with a site. Earlier releases added none. */
+/* Returns whether `name` is `base` with a site. */
 bool error_line_extends(const char *name, const char *base);
 
 #endif

@@ -15,7 +15,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/versions.h"
 #include "tools/nodes/libraft.h"
 
 /* --- a step --------------------------------------------------------------- */
@@ -162,13 +161,9 @@ static struct sim_node *create(const struct sim_node_options *options,
 
 /* --- its inputs ----------------------------------------------------------- */
 
-static bool start(struct libraft *self, uint32_t machine_version)
+static bool start(struct libraft *self)
 {
-    self->has_choices =
-        sim_version_has(machine_version, SIM_SINCE_LIBRAFT_CHOICES);
-    if (self->has_choices) {
-        libraft_version_limit_inflight(self);
-    }
+    libraft_version_limit_inflight(self);
     self->started = true;
     if (raft_start(&self->raft) != 0) {
         return false;
@@ -227,7 +222,7 @@ static enum sim_node_status step(struct sim_node *node,
     begin_step(self, input->now_us);
     switch (input->kind) {
     case SIM_INPUT_START:
-        good = start(self, input->start.machine_version);
+        good = start(self);
         break;
     case SIM_INPUT_MESSAGE:
         good = take_message(self, input);

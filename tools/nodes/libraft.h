@@ -134,7 +134,6 @@ struct libraft {
     struct sim_node_options options;
     bool started;
     bool is_in_step;
-    bool has_choices; /* LIBRAFT_CHOICES of sim/base/versions.def */
     uint64_t now_us;
     uint64_t random;
     uint64_t message_term; /* of the message of this step, or UINT64_MAX */

@@ -42,8 +42,7 @@ static void barrier_passed(struct raft_barrier *req, int status)
 static void maybe_add_barrier(struct libraft *self)
 {
     bool uses_barriers = (self->options.random_seed >> 32) % 2 == 0;
-    if (!self->has_choices || !uses_barriers ||
-        raft_last_index(&self->raft) % BARRIER_PERIOD != 0) {
+    if (!uses_barriers || raft_last_index(&self->raft) % BARRIER_PERIOD != 0) {
         return;
     }
     struct raft_barrier *req = raft_calloc(1, sizeof *req);

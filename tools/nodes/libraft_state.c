@@ -35,7 +35,7 @@ static int fsm_apply(struct raft_fsm *fsm, const struct raft_buffer *buf,
 static bool must_delay_snapshot(const struct libraft *self)
 {
     const struct sim_answers *answers = &self->answers;
-    return self->has_choices && answers->has_write && answers->n_written > 0 &&
+    return answers->has_write && answers->n_written > 0 &&
            self->applied.index >= answers->write.first_index;
 }
 

@@ -2,6 +2,7 @@
 
 #include <assert.h>
 #include <inttypes.h>
+#include <stdckdint.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -115,7 +116,7 @@ static void add(struct map *map, struct batch_command *command,
     }
     int64_t more =
         command->n_arguments == 2 ? (int64_t)batch_read_number(command) : 1;
-    if (__builtin_add_overflow(number, more, &number)) {
+    if (ckd_add(&number, number, more)) {
         resp_error(out, "ERR increment or decrement would overflow");
         return;
     }

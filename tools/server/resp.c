@@ -2,6 +2,7 @@
 
 #include <inttypes.h>
 #include <stdarg.h>
+#include <stdckdint.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -34,9 +35,8 @@ bool resp_unsigned(struct slice argument, uint64_t *number)
     *number = 0;
     for (size_t i = 0; i < argument.size; i++) {
         uint8_t digit = argument.bytes[i];
-        if (digit < '0' || digit > '9' ||
-            __builtin_mul_overflow(*number, 10, number) ||
-            __builtin_add_overflow(*number, digit - '0', number)) {
+        if (digit < '0' || digit > '9' || ckd_mul(number, *number, 10) ||
+            ckd_add(number, *number, digit - '0')) {
             return false;
         }
     }

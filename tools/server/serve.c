@@ -185,12 +185,12 @@ static int prepare(struct folder *folder, const struct options *options,
             content.metadata.identity = drawn[0];
         }
         content.metadata.cluster = drawn[1];
-        code = (options->is_new ? found_cluster(folder, &content)
-                                : join(folder, &content, options->join,
-                                       options->trusts_network ? CALL_ANY_USER
-                                                               : CALL_OWN_USER))
-                   ? 0
-                   : 1;
+        bool is_member =
+            options->is_new
+                ? found_cluster(folder, &content)
+                : join(folder, &content, options->join,
+                       options->trusts_network ? CALL_ANY_USER : CALL_OWN_USER);
+        code = !is_member;
     }
     *metadata = content.metadata;
     table_content_free(&content);

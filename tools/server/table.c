@@ -15,7 +15,7 @@ static const char schema[] =
     "CREATE TABLE IF NOT EXISTS entries (position INTEGER PRIMARY KEY, term, "
     "kind, omitted, session, sequence, data, checksum);";
 
-static const char *const statement_texts[TABLE_N_STATEMENTS] = {
+static const char *const statement_texts[] = {
     [TABLE_BEGIN] = "BEGIN IMMEDIATE",
     [TABLE_COMMIT] = "COMMIT",
     [TABLE_METADATA] = "REPLACE INTO facts VALUES (1, ?, ?, ?, ?, ?, ?, ?, ?)",
@@ -25,6 +25,8 @@ static const char *const statement_texts[TABLE_N_STATEMENTS] = {
     [TABLE_DROP] = "DELETE FROM entries WHERE position < ?",
     [TABLE_ENTRY] = "INSERT INTO entries VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
 };
+static_assert(sizeof statement_texts / sizeof *statement_texts ==
+              TABLE_N_STATEMENTS);
 
 /* All checksums but that of the facts begin with this, in all formats. */
 #define SEED 1u

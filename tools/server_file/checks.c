@@ -134,9 +134,8 @@ static void keep_framing(struct scenario_reader *reader,
     const struct sim_json_value *value = get(reader, client, out->framing_key);
     if (value != NULL) {
         size_t size = value->end - value->begin;
-        out->framing_json =
-            memcpy(scenario__allocate(reader, size + 1, 1),
-                   ((struct server_reader *)reader)->text + value->begin, size);
+        out->framing_json = memcpy(scenario__allocate(reader, size + 1, 1),
+                                   reader->json.text + value->begin, size);
     }
 }
 

@@ -6,12 +6,6 @@
 
 #define SERVER_MAX_EXIT_CODE 255
 
-/* The reader parses a cleaned copy of the text; see server_file.c. */
-struct server_reader {
-    struct scenario_reader base;
-    const char *text; /* The text as it is in the file. */
-};
-
 /* --- values.c ------------------------------------------------------------- */
 
 void server__read_string(struct scenario_reader *reader,

@@ -2,65 +2,13 @@
 #include "tools/server_file/server_file.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "sim/base/json.h"
 #include "sim/base/memory.h"
-#include "sim/base/utf8.h"
+#include "sim/scenario/parsed.h"
 #include "sim/scenario/reader.h"
-#include "sim/scenario/scenario.h"
 #include "sim/scenario/spellings.h"
 #include "tools/server_file/internal.h"
-
-static bool is_digit(char byte)
-{
-    return byte >= '0' && byte <= '9';
-}
-
-/* Returns whether it is the 0 of "01", or the point of "1.". */
-static bool is_extra_char(const char *text, size_t at)
-{
-    bool is_first = at > 0 && strchr(" \t\r\n[,:", text[at - 1]) != NULL;
-    return is_digit(text[at + 1])
-               ? text[at] == '0' && is_first
-               : text[at] == '.' && at > 0 && is_digit(text[at - 1]);
-}
-
-/* Releases took some things in this file that JSON does not have: control
- * characters, Latin-1 in strings, and spare zeros and points in numbers.
- * Returns a copy, to be freed, with spaces in their place. */
-static char *clean(const char *text, size_t size)
-{
-    char *copy = memcpy(sim_calloc(size + 1, 1), text, size);
-    bool is_inside = false;
-    for (size_t at = 0; at < size && copy[at] != '\0'; at++) {
-        size_t bytes = sim_utf8_character(copy + at, size - at);
-        if (copy[at] == '"') {
-            is_inside = !is_inside;
-        } else if (is_inside && copy[at] == '\\') {
-            at++;
-        } else if ((unsigned char)copy[at] < ' ' ||
-                   (is_inside ? bytes == 0 : is_extra_char(copy, at))) {
-            copy[at] = ' ';
-        } else if (bytes > 1) {
-            at += bytes - 1;
-        }
-    }
-    return copy;
-}
-
-/* Opens the cleaned copy, which it stores in `*copy`. If that fails, the text
- * itself shows the mistake better, such as a string that lacks its end. */
-static bool open_leniently(struct sim_json *json, const char *text, size_t size,
-                           char **copy)
-{
-    *copy = clean(text, size);
-    if (sim_json_open(json, *copy, size)) {
-        return true;
-    }
-    sim_json_close(json, NULL);
-    return sim_json_open(json, text, size);
-}
 
 /* Returns how many more top-level keys are a server's than a scenario's. */
 static int64_t server_key_lead(const struct sim_json *json)
@@ -94,11 +42,9 @@ static bool has_server_only_key(const struct sim_json *json)
 bool sim_is_server_file(const char *text, size_t size)
 {
     struct sim_json json;
-    char *copy = NULL;
-    bool is_one = open_leniently(&json, text, size, &copy) &&
+    bool is_one = sim_json_open(&json, text, size) &&
                   server_key_lead(&json) > 0 && has_server_only_key(&json);
     sim_json_close(&json, NULL);
-    free(copy);
     return is_one;
 }
 
@@ -111,12 +57,12 @@ static void find_problems(struct sim_json *json)
 {
     struct sim_scenario *owner = sim_calloc(1, sizeof *owner);
     owner->memory = sim_calloc(1, sizeof *owner->memory);
-    struct server_reader whole = {
-        {*json, &format, owner, .gives_no_advice = true}, json->text};
+    struct scenario_reader reader = {*json, &format, owner,
+                                     .gives_no_advice = true};
     struct sim_server_file values = {0};
     scenario__set_defaults(server__top_keys, &values);
-    scenario__read(&whole.base, sim_json_top(json), format.top, &values);
-    *json = whole.base.json;
+    scenario__read(&reader, sim_json_top(json), format.top, &values);
+    *json = reader.json;
     sim_scenario_free(owner);
 }
 
@@ -126,13 +72,11 @@ bool sim_server_file_read(const char *text, size_t size,
 {
     struct sim_scenario_memory memory = {0};
     struct sim_scenario owner = {.memory = &memory};
-    struct server_reader whole = {{.format = &format, .scenario = &owner},
-                                  text};
-    struct scenario_reader *reader = &whole.base;
+    struct scenario_reader *reader =
+        &(struct scenario_reader){.format = &format, .scenario = &owner};
     struct sim_server_file values = {0};
-    char *copy = NULL;
     scenario__set_defaults(server__top_keys, &values);
-    if (open_leniently(&reader->json, text, size, &copy)) {
+    if (sim_json_open(&reader->json, text, size)) {
         const struct sim_json_value *value = sim_json_top(&reader->json);
         if (server_key_lead(&reader->json) < 0 &&
             !scenario__has(reader, value, "command")) {
@@ -143,7 +87,6 @@ bool sim_server_file_read(const char *text, size_t size,
             scenario__read(reader, value, format.top, &values);
         }
     }
-    reader->json.text = text; /* It has the line breaks to count. */
     sim_json_close(&reader->json, problems);
     if (file != NULL) {
         *file = values;
@@ -152,6 +95,5 @@ bool sim_server_file_read(const char *text, size_t size,
         free(memory.blocks[i]);
     }
     free(memory.blocks);
-    free(copy);
     return problems->count == 0;
 }

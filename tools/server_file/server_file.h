@@ -16,7 +16,7 @@ struct sim_server_strings {
 struct sim_server_pairs {
     struct sim_server_pair {
         const char *name, *text; /* `text` is the value or the content. */
-    } * items;
+    } *items;
     uint32_t n_items;
 };
 

@@ -8,25 +8,6 @@
 #include "tools/server_file/internal.h"
 #include "tools/server_file/server_file.h"
 
-/* Returns a copy of a decoded string, whose JSON begins at the quote `at`, with
- * the bytes back in it that are spaces in the cleaned copy. */
-static const char *copy_string(struct scenario_reader *reader,
-                               const char *decoded, size_t at)
-{
-    const char *cleaned = reader->json.text;
-    char *copy = scenario__copy(reader, decoded);
-    char *space = copy;
-    for (at++; cleaned[at] != '"'; at += cleaned[at] == '\\' ? 2u : 1u) {
-        if (cleaned[at] == ' ' || strncmp(cleaned + at, "\\u0020", 6) == 0) {
-            space = strchr(space, ' ');
-            *space++ = (char)(cleaned[at] == ' '
-                                  ? ((struct server_reader *)reader)->text[at]
-                                  : ' ');
-        }
-    }
-    return copy;
-}
-
 void server__read_string(struct scenario_reader *reader,
                          const struct sim_json_value *value,
                          const struct sim_key *key, void *out)
@@ -37,7 +18,7 @@ void server__read_string(struct scenario_reader *reader,
         scenario__ignored.read(reader, value, key, NULL);
     }
     if (value->string != NULL) {
-        *(const char **)out = copy_string(reader, value->string, value->begin);
+        *(const char **)out = scenario__copy(reader, value->string);
     }
 }
 
@@ -92,7 +73,7 @@ void server__read_pairs(struct scenario_reader *reader,
         (struct sim_server_pairs){pair, value->n_values};
     const struct sim_json_value *each = sim_json_first(&reader->json, value);
     for (; each != NULL; each = sim_json_next(&reader->json, each), pair++) {
-        pair->name = copy_string(reader, each->name, each->key);
+        pair->name = scenario__copy(reader, each->name);
         server__read_string(reader, each, &item, (void *)&pair->text);
     }
 }

@@ -25,7 +25,6 @@ USER_PAGES = ("README.md", "tools/manual/*.md", "scenarios/**/*.md", "tools/ci/*
 OTHER_FILES = (
     # tools/nodes/build-adapter needs these, each at its place in the tree.
     "sim/answers.h", "sim/configuration.h", "sim/node.h", "sim/node/describe.h",
-    "sim/base/versions.h", "sim/base/versions.def",
     "tools/nodes/build-adapter", "tools/nodes/libraft*.[ch]", "tools/nodes/etcd/*.[ch]",
     "tools/nodes/etcd/build-library", "tools/nodes/etcd/library/*.go",
     # Users run or copy these.

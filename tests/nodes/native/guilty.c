@@ -12,15 +12,20 @@
  */
 #define _GNU_SOURCE
 #include <fcntl.h>
+#include <netinet/in.h>
+#include <pthread.h>
 #include <raftsim/native.h>
 #include <stdbool.h>
+#include <string.h>
 #include <sys/mman.h>
+#include <sys/socket.h>
+#include <unistd.h>
 
 #define MAX_ENTRIES 8
 
 static struct state {
     uint64_t term, vote, count, terms[MAX_ENTRIES + 1];
-} * state;
+} *state;
 
 static struct state *volatile shown;
 static int role = RAFTSIM_FOLLOWER;

@@ -182,7 +182,7 @@ static void handle_fault(void)
 /* Reads the clock by the vsyscall page, if it exists, as Go up to 1.13 does. */
 static void read_old_clock(void)
 {
-    int (*read_day)(struct timeval * day, void *zone);
+    int (*read_day)(struct timeval *day, void *zone);
     const uintptr_t address = strtoul(VSYSCALL_PAGE, NULL, 16);
     struct timeval day = {time(NULL), 0};
     memcpy(&read_day, &address, sizeof address);

@@ -18,12 +18,14 @@
  * leader whose log has the writes that it has kept. */
 #define _GNU_SOURCE
 #include <arpa/inet.h>
+#include <netinet/in.h>
 #include <pthread.h>
 #include <raftsim/native.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/socket.h>
 #include <unistd.h>
 
 #define MAX_KEYS 256

@@ -7,9 +7,16 @@
  * It prints the length of its first command. */
 #define _GNU_SOURCE
 #include <fcntl.h>
+#include <netinet/in.h>
+#include <pthread.h>
 #include <raftsim/native.h>
 #include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/mman.h>
+#include <sys/socket.h>
+#include <unistd.h>
 
 #define PAGE_BYTES 4096
 #define MAX_ENTRIES 200
@@ -25,7 +32,7 @@ static struct {
         uint64_t term;
         char command[PAGE_BYTES / 2];
     } log[MAX_ENTRIES + 1];
-} * state;
+} *state;
 
 static int role = RAFTSIM_FOLLOWER;
 static uint64_t commit;

@@ -4,6 +4,7 @@
 
 #include "sim/base/grid.h"
 #include "sim/base/text.h"
+#include "tests/support/phrases.h"
 
 static const struct sim_grid_column columns[] = {{"node", SIM_RIGHT},
                                                  {"unused", SIM_LEFT},
@@ -66,12 +67,12 @@ Test(grid, counts_the_rows_that_it_leaves_out)
 
 Test(grid, a_rounded_time_is_never_on_the_wrong_side_of_its_limit)
 {
-    cr_expect_str_eq(sim_span_beside(159916, 100000).text, "160 ms");
-    cr_expect_str_eq(sim_span_beside(160200, 160000).text, "160.2 ms");
-    cr_expect_str_eq(sim_span_beside(159916, 160000).text, "159.916 ms");
-    cr_expect_str_eq(sim_span_beside(160000, 160000).text, "160 ms");
-    cr_expect_str_eq(sim_span_beside(1499, 1200).text, "1.499 ms");
-    cr_expect_str_eq(sim_span_beside(250, 1000000).text, "0.25 ms");
-    cr_expect_str_eq(sim_span_beside(1234567, 2000000).text, "1.235 s");
-    cr_expect_str_eq(sim_instant(1999500, 3).text, "2.000 s");
+    expect_phrase(sim_span_beside(159916, 100000), "160 ms");
+    expect_phrase(sim_span_beside(160200, 160000), "160.2 ms");
+    expect_phrase(sim_span_beside(159916, 160000), "159.916 ms");
+    expect_phrase(sim_span_beside(160000, 160000), "160 ms");
+    expect_phrase(sim_span_beside(1499, 1200), "1.499 ms");
+    expect_phrase(sim_span_beside(250, 1000000), "0.25 ms");
+    expect_phrase(sim_span_beside(1234567, 2000000), "1.235 s");
+    expect_phrase(sim_instant(1999500, 3), "2.000 s");
 }

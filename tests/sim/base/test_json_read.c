@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "sim/random/prng.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 
 struct buffer {
     char text[1 << 16];

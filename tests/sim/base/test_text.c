@@ -2,6 +2,7 @@
  * durations. */
 #include "sim/base/text.h"
 
+#include "tests/support/phrases.h"
 #include <criterion/criterion.h>
 #include <stdlib.h>
 #include <string.h>
@@ -32,12 +33,12 @@ Test(text, a_buffer_is_cut_between_characters_and_stays_so)
 
 Test(text, times)
 {
-    cr_expect_str_eq(sim_seconds(1004311).text, "1.004311 s");
-    cr_expect_str_eq(sim_seconds(UINT64_MAX).text, "18446744073709.551615 s");
-    cr_expect_str_eq(sim_seconds_cut(1099999, 2).text, "1.09 s");
-    cr_expect_str_eq(sim_duration(0).text, "0us");
-    cr_expect_str_eq(sim_duration(3846).text, "3.846ms");
-    cr_expect_str_eq(sim_duration(1050000).text, "1.05s");
+    expect_phrase(sim_seconds(1004311), "1.004311 s");
+    expect_phrase(sim_seconds(UINT64_MAX), "18446744073709.551615 s");
+    expect_phrase(sim_seconds_cut(1099999, 2), "1.09 s");
+    expect_phrase(sim_duration(0), "0us");
+    expect_phrase(sim_duration(3846), "3.846ms");
+    expect_phrase(sim_duration(1050000), "1.05s");
 }
 
 Test(text, percentages_are_exact_and_short)

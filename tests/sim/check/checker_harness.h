@@ -11,7 +11,7 @@
 #include "sim/check/checker.h"
 
 /* Instead of a property: that none is broken. */
-#define HOLDS ((enum sim_property)SIM_MAX_PROPERTIES)
+#define HOLDS ((enum sim_property)SIM_PROPERTY_COUNT)
 
 struct paper_server {
     struct sim_view view;

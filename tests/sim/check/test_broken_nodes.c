@@ -18,7 +18,6 @@
 #define N_SEEDS 8u
 
 /* Properties after the released ones have no enumerator. */
-#define SETTINGS_OBEYED ((enum sim_property)SIM_PROPERTY_COUNT)
 
 /* --- scenarios ------------------------------------------------------------ */
 
@@ -269,7 +268,7 @@ static const struct defect {
     {&broken_refuses_clients, SIM_PROGRESS, 0, election},
     {&broken_followers_never_apply, SIM_PROGRESS, 0, election},
     {&broken_goes_deaf, SIM_PROGRESS, 0, busy},
-    {&broken_skips_pre_vote, SETTINGS_OBEYED, 1, busy},
+    {&broken_skips_pre_vote, SIM_SETTINGS_OBEYED, 1, busy},
 };
 
 #define N_DEFECTS (sizeof defects / sizeof defects[0])
@@ -304,7 +303,7 @@ Test(broken_nodes, each_defect_breaks_its_property_first)
         const struct defect *defect = &defects[i];
         const struct sim_node_type *type = &defect->type->base;
         for (uint64_t seed = 1; seed <= N_SEEDS; seed++) {
-            struct sim_result result =
+            struct sim_run_result result =
                 broken_run(defect->body, "none", type, seed);
             cr_assert_eq(result.verdict, SIM_VERDICT_UNEXPECTED,
                          "%s, seed %" PRIu64 ": verdict %d %s", type->name,
@@ -314,7 +313,7 @@ Test(broken_nodes, each_defect_breaks_its_property_first)
             cr_assert_eq(result.violation.property, defect->property,
                          "%s, seed %" PRIu64 ": %s", type->name, seed,
                          result.violation.text);
-            cr_assert_gt(sim_result_evaluated(&result, defect->property), 0);
+            cr_assert_gt(result.evaluated[defect->property], 0);
             /* It ends the run at once: after the step that a write which
              * became durable leads to, at most. */
             cr_assert_eq(result.violation.time_us, result.time_us);
@@ -331,7 +330,7 @@ Test(broken_nodes, a_violation_that_is_expected_is_as_expected)
     for (size_t i = 0; i < N_DEFECTS; i++) {
         const struct defect *defect = &defects[i];
         const struct sim_node_type *type = &defect->type->base;
-        struct sim_result result = broken_run(
+        struct sim_run_result result = broken_run(
             defect->body, sim_property_name(defect->property), type, 1);
         cr_assert_eq(result.verdict, SIM_VERDICT_AS_EXPECTED, "%s: %d",
                      type->name, (int)result.verdict);
@@ -353,7 +352,7 @@ Test(broken_nodes, a_correct_node_holds_in_the_same_runs)
         const struct defect *defect = &defects[i];
         const char *name = defect->type->base.name;
         for (uint64_t seed = 1; seed <= effort(N_SEEDS); seed++) {
-            struct sim_result result =
+            struct sim_run_result result =
                 broken_run(defect->body, "none", &sim_raft_node_type, seed);
             cr_assert_not(result.violated, "%s, seed %" PRIu64 ": %s", name,
                           seed, result.violation.text);
@@ -361,12 +360,12 @@ Test(broken_nodes, a_correct_node_holds_in_the_same_runs)
                          "%s, seed %" PRIu64 ": %d %s %s %s", name, seed,
                          (int)result.verdict, result.contract,
                          result.unmet[0].pointer, result.unmet[0].text);
-            cr_assert_gt(sim_result_evaluated(&result, defect->property), 0,
+            cr_assert_gt(result.evaluated[defect->property], 0,
                          "%s, seed %" PRIu64 ": %s is not evaluated", name,
                          seed, sim_property_name(defect->property));
         }
         /* A violation that is expected and does not come is missed. */
-        struct sim_result result =
+        struct sim_run_result result =
             broken_run(defect->body, sim_property_name(defect->property),
                        &sim_raft_node_type, 1);
         cr_assert_eq(result.verdict, SIM_VERDICT_UNEXPECTED);
@@ -419,13 +418,13 @@ Test(broken_nodes, the_first_breach_of_a_run_is_not_missed)
         snprintf(text, sizeof text, "{'description': 'For a test.', %s}",
                  i % 2 == 0 ? defect->body : everything);
         struct sim_scenario *scenario = harness_parse(text, 1);
-        struct sim_options options = {.seed = 1,
-                                      .node_type = &defect->type->base,
-                                      .checks = true,
-                                      .explain = true,
-                                      .max_steps = 20000};
+        struct sim_run_options options = {.seed = 1,
+                                          .node_type = &defect->type->base,
+                                          .checks = true,
+                                          .explain = true,
+                                          .max_steps = 20000};
         struct sim_simulation *simulation =
-            sim_simulation_new(scenario, &options);
+            sim_simulation_new_run(scenario, &options);
         sim_simulation_advance(simulation, UINT64_MAX);
         const struct sim_recorder *rec = simulation->cluster->recorder;
         const struct sim_rule *first = NULL;
@@ -464,7 +463,7 @@ Test(broken_nodes, defects_show_when_all_happens_at_once)
             continue;
         }
         for (uint64_t seed = 1; seed <= N_SEEDS && !seen; seed++) {
-            struct sim_result result =
+            struct sim_run_result result =
                 broken_run(everything, "none", type, seed);
             cr_assert_str_eq(result.contract, "", "%s, seed %" PRIu64 ": %s",
                              type->name, seed, result.contract);
@@ -476,16 +475,15 @@ Test(broken_nodes, defects_show_when_all_happens_at_once)
         cr_assert(seen, "%s", type->name);
     }
     for (uint64_t seed = 1; seed <= N_SEEDS; seed++) {
-        struct sim_result result =
+        struct sim_run_result result =
             broken_run(everything, "none", &sim_raft_node_type, seed);
         cr_assert_eq(result.verdict, SIM_VERDICT_AS_EXPECTED,
                      "seed %" PRIu64 ": %s %s", seed, result.contract,
                      result.violation.text);
         for (int property = 0; property < N_NODE_PROPERTIES; property++) {
-            cr_assert_gt(
-                sim_result_evaluated(&result, (enum sim_property)property), 0,
-                "seed %" PRIu64 ": %s is not evaluated", seed,
-                sim_property_name((enum sim_property)property));
+            cr_assert_gt(result.evaluated[property], 0,
+                         "seed %" PRIu64 ": %s is not evaluated", seed,
+                         sim_property_name((enum sim_property)property));
         }
     }
 }

@@ -531,11 +531,12 @@ static struct sim_phrase names_of(struct sim_traits traits)
 #include "sim/node/exemptions.def"
     return names;
 }
+#include "tests/support/phrases.h"
 
 Test(exemptions, the_built_in_library_has_none)
 {
     const struct sim_traits traits = sim_traits_of(&sim_raft_node_type);
-    cr_expect_str_eq(names_of(traits).text, "");
+    expect_phrase(names_of(traits), "");
 }
 
 Test(exemptions, an_adapter_of_an_earlier_release_has_none_of_a_program)
@@ -543,7 +544,7 @@ Test(exemptions, an_adapter_of_an_earlier_release_has_none_of_a_program)
     struct sim_node_type type = type_of(&synced_storage_program, LATE);
     type.size = offsetof(struct sim_node_type, program);
     const struct sim_traits traits = sim_traits_of(&type);
-    cr_expect_str_eq(names_of(traits).text, "late_outputs ");
+    expect_phrase(names_of(traits), "late_outputs ");
     cr_expect_not(traits.has_threads);
     cr_expect_not(traits.owns_storage);
 }
@@ -552,8 +553,8 @@ Test(exemptions, a_program_without_threads_or_storage_has_not_theirs)
 {
     const struct sim_node_type type = type_of(&lent_storage_program, 0);
     const struct sim_traits traits = sim_traits_of(&type);
-    cr_expect_str_eq(names_of(traits).text,
-                     "carried_vote unknown_index skipped_entries own_entries ");
+    expect_phrase(names_of(traits),
+                  "carried_vote unknown_index skipped_entries own_entries ");
 }
 
 Test(exemptions, a_vote_is_not_carried_if_it_was_needed_or_is_new)

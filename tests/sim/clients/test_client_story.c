@@ -12,7 +12,7 @@
 
 static struct sim_read_counts counts_of(const char *text)
 {
-    struct sim_result result = harness_run(text, 1, NULL);
+    struct sim_run_result result = harness_run(text, 1, NULL);
     cr_assert_eq(result.verdict, SIM_VERDICT_AS_EXPECTED, "%s", text);
     const uint64_t *by_way = result.read_counts.by_way;
     cr_assert_eq(by_way[SIM_WAY_LEASE] + by_way[SIM_WAY_READ_INDEX] +
@@ -85,7 +85,7 @@ Test(client_story, the_judges_words_are_found_in_the_story)
         "'expect': {'violation': 'linearizability'}}";
     struct harness_text story = {.text = NULL};
     struct harness_options options = {.trace = &story};
-    struct sim_result result = harness_run(text, 1, &options);
+    struct sim_run_result result = harness_run(text, 1, &options);
     cr_assert_eq(result.verdict, SIM_VERDICT_AS_EXPECTED);
     const char *told = result.violation.text;
     cr_expect_not_null(

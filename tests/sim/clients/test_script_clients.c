@@ -271,7 +271,7 @@ Test(script_clients, who_has_no_name_has_seen_nothing)
 
 /* The story of a run of three nodes, to be freed, with its result. */
 static char *story_of(const char *raft, const char *faults,
-                      struct sim_result *result)
+                      struct sim_run_result *result)
 {
     char text[2048];
     struct harness_text trace = {.text = NULL};
@@ -287,7 +287,7 @@ static char *story_of(const char *raft, const char *faults,
 
 Test(script_clients, reads_go_the_way_they_are_told)
 {
-    struct sim_result result;
+    struct sim_run_result result;
     char *story = story_of(
         "'lease_reads': true",
         SAY("1s",
@@ -322,7 +322,7 @@ Test(script_clients, reads_go_the_way_they_are_told)
 /* Without leases the one by lease asks a majority. */
 Test(script_clients, a_read_by_lease_needs_one)
 {
-    struct sim_result result;
+    struct sim_run_result result;
     char *story = story_of(
         "'lease_reads': false",
         SAY("1s", "'read': {'to': 'leader', 'key': 'k', 'by': 'lease'}"),
@@ -336,7 +336,7 @@ Test(script_clients, a_read_by_lease_needs_one)
  * one learns of it by its next command, and opens another for the one after. */
 Test(script_clients, a_session_expires_in_a_run)
 {
-    struct sim_result result;
+    struct sim_run_result result;
     char *story = story_of(
         "'max_sessions': 1",
         SAY("1s",

@@ -120,7 +120,7 @@ Test(waits, a_wait_that_goes_on_counts_within_the_time_that_is_watched)
 /* Clients that give up, and ask for the next thing at once, go on waiting. */
 Test(waits, what_is_given_up_does_not_end_a_wait)
 {
-    struct sim_result result = harness_run(
+    struct sim_run_result result = harness_run(
         "{'description': 'd', 'duration': '10s',"
         " 'workload': {'clients': 2, 'rate': 'max', 'give_up': '300ms',"
         "              'operations': {'set': 1}},"
@@ -163,7 +163,7 @@ Test(waits, the_longest_wait_has_its_reason)
                  " [{'at': '0s', 'expire_timer': 1},"
                  "  {'at': '2s', %s, 'for': '3s'}]}",
                  cases[i].faults);
-        struct sim_result result = harness_run(scenario, 1, NULL);
+        struct sim_run_result result = harness_run(scenario, 1, NULL);
         const struct sim_wait *wait = &result.longest_wait;
         sim_wait_describe(wait, text);
         cr_expect_str_eq(sim_wait_reason_name(wait->reason), cases[i].reason,
@@ -197,7 +197,7 @@ Test(waits, a_lack_of_a_majority_is_the_reason)
                  "{'description': 'd', 'duration': '8s', 'nodes': 5,"
                  " 'faults': [%s]}",
                  cases[i].faults);
-        struct sim_result result = harness_run(scenario, 1, NULL);
+        struct sim_run_result result = harness_run(scenario, 1, NULL);
         sim_wait_describe(&result.longest_wait, text);
         cr_expect(strstr(text, cases[i].words) != NULL, "%s: %s",
                   cases[i].faults, text);
@@ -207,7 +207,7 @@ Test(waits, a_lack_of_a_majority_is_the_reason)
 /* A follower that cannot ask the leader keeps its reader waiting. */
 Test(waits, a_read_at_a_follower_that_is_cut_off_says_so)
 {
-    struct sim_result result = harness_run(
+    struct sim_run_result result = harness_run(
         "{'description': 'd', 'nodes': 5, 'workload': {'operations':"
         " {'set': 1, 'read': 2}}, 'faults': [{'at': '0s', 'expire_timer': 1},"
         " {'at': '1s', 'cut': {'from': 3, 'to': 'rest'}}]}",
@@ -221,7 +221,7 @@ Test(waits, a_read_at_a_follower_that_is_cut_off_says_so)
  */
 Test(waits, a_backlog_is_a_reason)
 {
-    struct sim_result result = harness_run(
+    struct sim_run_result result = harness_run(
         "{'description': 'd', 'duration': '3s', 'network': {'drop': '20%'},"
         " 'workload': {'clients': 300, 'rate': 'max', 'timeout': '20ms'},"
         " 'expect': {'progress_within': 'never'}}",

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "sim/builtin/raft_node.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 #include "tests/support/sim_harness.h"
 
 /* The sweep begins where the rarest are near, and goes on for as long as one is
@@ -42,15 +42,15 @@ Test(situations, have_names_and_sentences)
 static void run(const char *text, uint64_t seed, uint64_t *reached)
 {
     struct sim_scenario *scenario = harness_parse(text, seed);
-    struct sim_simulation *simulation = sim_simulation_new(
-        scenario, &(struct sim_options){.seed = seed,
-                                        .node_type = &sim_raft_node_type,
-                                        .checks = true,
-                                        .max_steps = 5000000});
+    struct sim_simulation *simulation = sim_simulation_new_run(
+        scenario, &(struct sim_run_options){.seed = seed,
+                                            .node_type = &sim_raft_node_type,
+                                            .checks = true,
+                                            .max_steps = 5000000});
     while (sim_simulation_advance(simulation, UINT64_MAX) ==
            SIM_VERDICT_RUNNING) {
     }
-    const struct sim_result *result = sim_simulation_result(simulation);
+    const struct sim_run_result *result = sim_simulation_run_result(simulation);
     for (int i = 0; i < SIM_SITUATION_COUNT; i++) {
         reached[i] += result->situations[i];
     }

@@ -15,7 +15,7 @@
     " [{'at': '0s', 'expire_timer': 1},"                                       \
     "  {'at': '2s', 'isolate': 'leader', 'for': '3s'}], 'expect': {%s}}"
 
-static struct sim_result run(const char *workload, const char *expect)
+static struct sim_run_result run(const char *workload, const char *expect)
 {
     char text[600];
     snprintf(text, sizeof text, ISOLATED, workload, expect);
@@ -58,7 +58,7 @@ Test(expect_responses, are_met_or_missed)
          "'during': [{'from': '3s', 'answered_within': '3s'}]", NULL, ""},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        struct sim_result result = run(cases[i].workload, cases[i].expect);
+        struct sim_run_result result = run(cases[i].workload, cases[i].expect);
         if (cases[i].pointer == NULL) {
             cr_expect_eq(result.n_unmet, 0, "%s: %s", cases[i].expect,
                          result.unmet[0].text);
@@ -99,7 +99,7 @@ Test(expect_responses, are_late_for_a_reason)
                  " '0s', 'expire_timer': 1}], %s, 'expect': {'during':"
                  " [{'from': '2s', 'answered_within': '20ms'}]}}",
                  cases[i].keys);
-        struct sim_result result = harness_run(text, 1, NULL);
+        struct sim_run_result result = harness_run(text, 1, NULL);
         cr_assert_eq(result.n_unmet, 1, "%s", cases[i].keys);
         const char *report = result.unmet[0].text;
         size_t length = strlen(report);
@@ -115,7 +115,7 @@ Test(expect_responses, are_late_for_a_reason)
 /* The clients' retries are committed, but no client has an answer. */
 Test(expect_responses, commits_are_no_answers)
 {
-    struct sim_result result = harness_run(
+    struct sim_run_result result = harness_run(
         "{'description': 'd', 'duration': '20s', 'raft': {'check_quorum':"
         " false}, 'workload': {'clients': 4, 'operations': {'set': 1}},"
         " 'faults': [{'at': '0s', 'expire_timer': 1}, {'at': '2s', 'disk':"
@@ -130,7 +130,7 @@ Test(expect_responses, commits_are_no_answers)
 /* A reply that the outcome is unknown does not count as an answer. */
 Test(expect_responses, a_closed_session_is_no_answer)
 {
-    struct sim_result result = harness_run(
+    struct sim_run_result result = harness_run(
         "{'description': 'd', 'duration': '3s', 'raft': {'max_sessions': 2},"
         " 'workload': {'clients': 12, 'rate': 'max', 'operations': {'set': 1}},"
         " 'expect': {'during': [{'from': '1s', 'answered_within': '50ms'}]}}",
@@ -143,7 +143,7 @@ Test(expect_responses, a_closed_session_is_no_answer)
 /* With one voter down, the leader waits for the slow disk of the other. */
 Test(expect_responses, the_disk_that_the_majority_needs_is_named)
 {
-    struct sim_result result = harness_run(
+    struct sim_run_result result = harness_run(
         "{'description': 'd', 'duration': '8s', 'disk': {'by_node': [{'nodes':"
         " [3], 'fsync': '300ms'}]}, 'workload': {'clients': 4, 'rate': '20/s',"
         " 'operations': {'set': 1}}, 'faults': [{'at': '0s', 'expire_timer': 1"

@@ -14,8 +14,8 @@
 #include "sim/record/timeline.h"
 #include "sim/run/internal.h"
 #include "sim/run/records.h"
-#include "sim/scenario/scenario.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
+#include "sim/scenario/parsed.h"
 #include "tests/support/broken_node.h"
 #include "tests/support/effort.h"
 #include "tests/support/sim_harness.h"
@@ -269,16 +269,16 @@ static void read_explanations(const char *text,
     /* These are the limits of 'explain', of a tight fit, and of --all. */
     static const size_t limits[] = {24, 6, 0};
     struct sim_scenario *scenario = harness_parse_text(text, seed);
-    struct sim_simulation *simulation =
-        sim_simulation_new(scenario, &(struct sim_options){.seed = seed,
-                                                           .node_type = type,
-                                                           .checks = true,
-                                                           .explain = true,
-                                                           .max_steps = 20000});
+    struct sim_simulation *simulation = sim_simulation_new_run(
+        scenario, &(struct sim_run_options){.seed = seed,
+                                            .node_type = type,
+                                            .checks = true,
+                                            .explain = true,
+                                            .max_steps = 20000});
     while (sim_simulation_advance(simulation, UINT64_MAX) ==
            SIM_VERDICT_RUNNING) {
     }
-    const struct sim_result *result = sim_simulation_result(simulation);
+    const struct sim_run_result *result = sim_simulation_run_result(simulation);
     struct sim_why_story story;
     uint64_t guilty_step = 0;
     for (size_t i = 0;

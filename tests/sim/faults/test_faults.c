@@ -305,7 +305,7 @@ Test(faults, restarting_all_leaves_running_nodes_alone)
                  "{'description': 'x', 'duration': '4s', 'faults': ["
                  "{'at': '1s', 'crash': 1}, {'at': '2s', 'restart': %s}]}",
                  cases[i].nodes);
-        struct sim_result result = harness_run(text, 1, NULL);
+        struct sim_run_result result = harness_run(text, 1, NULL);
         cr_expect_eq(result.verdict, SIM_VERDICT_AS_EXPECTED);
         cr_expect_eq(result.crashes, cases[i].crashes, "%s", cases[i].nodes);
         cr_expect_eq(result.restarts, cases[i].crashes, "%s", cases[i].nodes);
@@ -353,7 +353,7 @@ Test(faults, steps_may_wait_for_different_targets)
 
 Test(faults, steps_that_never_happened_fail_the_run)
 {
-    struct sim_result result = harness_run(
+    struct sim_run_result result = harness_run(
         "{'description': 'x', 'duration': '1s', 'faults': ["
         "{'at': '100ms', 'propose': {'to': 1, 'key': 'a', 'value': 'b'}},"
         "{'when': {'term_reached': 1000}, 'crash': 1},"
@@ -403,7 +403,7 @@ Test(faults, a_step_that_waits_in_vain_says_for_what_and_since_when)
          {"never happened: it is waiting for /faults/0", NULL, NULL}},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct sim_result result = harness_run(cases[i].text, 1, NULL);
+        struct sim_run_result result = harness_run(cases[i].text, 1, NULL);
         cr_assert_eq(result.n_unmet, 1, "case %zu: %u", i,
                      (unsigned)result.n_unmet);
         const char *text = result.unmet[0].text;
@@ -419,7 +419,7 @@ Test(faults, a_step_that_waits_in_vain_says_for_what_and_since_when)
 /* Which stands above the wish. */
 Test(faults, a_step_that_stands_above_a_wish_sees_what_comes_of_it)
 {
-    struct sim_result result = harness_run(
+    struct sim_run_result result = harness_run(
         DURING("{'when': {'configured': 'any', 'joint': true}, 'crash': 3},"
                " {'at': '1s', 'members': [1, 2, 4, 5]}"),
         1, NULL);
@@ -460,7 +460,7 @@ Test(faults, a_transfer_is_completed_when_the_other_one_is_elected)
                  "{'description': 'x', 'nodes': 3, 'duration': '4s', 'faults':"
                  " [{'at': '0s', 'expire_timer': 1}, %s]}",
                  cases[i].steps);
-        struct sim_result result = harness_run(text, 1, NULL);
+        struct sim_run_result result = harness_run(text, 1, NULL);
         cr_expect_eq(result.verdict, SIM_VERDICT_AS_EXPECTED, "case %zu", i);
         cr_expect_eq(result.wishes_true, cases[i].completed, "case %zu: %u", i,
                      (unsigned)result.wishes_true);
@@ -483,7 +483,7 @@ Test(faults, other_elections_complete_no_transfer)
         " {'at': '3s', 'transfer': 3, 'ask': 1}]}",
     };
     for (size_t i = 0; i < 2; i++) {
-        struct sim_result result = harness_run(scenarios[i], 1, NULL);
+        struct sim_run_result result = harness_run(scenarios[i], 1, NULL);
         cr_expect_eq(result.elections, 2, "%zu", i);
         cr_expect_eq(result.wishes, 1);
         cr_expect_eq(result.wishes_true, 0, "%zu", i);
@@ -492,7 +492,7 @@ Test(faults, other_elections_complete_no_transfer)
 
 Test(faults, a_refused_wish_of_a_nemesis_is_counted_apart)
 {
-    struct sim_result result = harness_run(
+    struct sim_run_result result = harness_run(
         "{'description': 'x', 'nodes': 3, 'duration': '1s', 'nemeses':"
         " [{'every': '300ms', 'add': 1, 'as': 'witness'}]}",
         1, NULL);
@@ -505,7 +505,7 @@ Test(faults, a_refused_wish_of_a_nemesis_is_counted_apart)
 
 Test(faults, an_optional_step_may_never_happen)
 {
-    struct sim_result result =
+    struct sim_run_result result =
         harness_run("{'description': 'x', 'duration': '1s', 'faults': ["
                     "{'at': '200ms', 'resume': 'a node', 'optional': true}]}",
                     1, NULL);
@@ -518,7 +518,7 @@ Test(faults, an_optional_step_may_never_happen)
 Test(faults, a_step_for_a_node_that_was_not_drawn_never_happens)
 {
     for (uint64_t seed = 1; seed <= 8; seed++) {
-        struct sim_result result = harness_run(
+        struct sim_run_result result = harness_run(
             "{'description': 'x', 'duration': '1s', 'nodes': {'one_of':"
             " [3, 5]}, 'faults': [{'at': '200ms', 'crash': 5, 'for': '1ms',"
             " 'optional': true}]}",

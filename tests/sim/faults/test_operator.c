@@ -724,7 +724,7 @@ Test(operator, a_wish_that_never_comes_true_is_reported)
                  " '1ms'}, 'faults': [{'at': '10ms', %s}], 'nemeses':"
                  " [{'every': '50ms', %s}]}",
                  cases[i].step, cases[i].step);
-        struct sim_result result = harness_run(text, 1, &options);
+        struct sim_run_result result = harness_run(text, 1, &options);
         cr_expect_eq(result.verdict, SIM_VERDICT_UNEXPECTED);
         cr_assert_eq(result.n_unmet, 1);
         cr_expect_str_eq(result.unmet[0].pointer, "/faults/0");
@@ -761,7 +761,7 @@ Test(operator, a_step_whose_wish_is_refused_for_good_fails_the_run)
                  " {'node': 4, 'as': 'witness'}], 'faults': ["
                  "{'at': '1s', 'remove': 3}, {'after': '100ms', %s}]}",
                  cases[i].step);
-        struct sim_result result = harness_run(text, 1, NULL);
+        struct sim_run_result result = harness_run(text, 1, NULL);
         cr_expect_eq(result.n_unmet, cases[i].text != NULL ? 1 : 0);
         cr_expect_eq(result.verdict, cases[i].text != NULL
                                          ? SIM_VERDICT_UNEXPECTED

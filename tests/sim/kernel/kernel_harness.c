@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/random/prng.h"
 
 static void add_in_flight(struct pair *pair, struct in_flight in_flight)
 {

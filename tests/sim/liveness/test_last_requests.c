@@ -14,7 +14,8 @@
 #define LEASES "'raft': {'lease_reads': true}}"
 #define MS UINT64_C(1000)
 
-static struct sim_result run(const struct sim_node_type *type, bool no_checks)
+static struct sim_run_result run(const struct sim_node_type *type,
+                                 bool no_checks)
 {
     struct harness_options options = {.type = type, .no_checks = no_checks};
     return harness_run(IDLE_SCENARIO, 1, &options);
@@ -30,7 +31,7 @@ Test(last_requests, are_for_everything_that_nodes_offer)
     struct harness_text trace = {0};
     struct harness_options options = {.trace = &trace};
     trace.text = NULL;
-    struct sim_result result = harness_run(IDLE_SCENARIO, 1, &options);
+    struct sim_run_result result = harness_run(IDLE_SCENARIO, 1, &options);
     cr_assert_eq(result.verdict, SIM_VERDICT_AS_EXPECTED);
     const char *at = trace.text;
     for (size_t i = 0; i < sizeof requests / sizeof *requests; i++) {
@@ -43,8 +44,8 @@ Test(last_requests, are_for_everything_that_nodes_offer)
 /* The last requests change neither the run's hash nor its counts. */
 Test(last_requests, are_not_counted)
 {
-    struct sim_result checked = run(NULL, false);
-    struct sim_result unchecked = run(NULL, true);
+    struct sim_run_result checked = run(NULL, false);
+    struct sim_run_result unchecked = run(NULL, true);
     cr_expect_eq(checked.hash, unchecked.hash);
     cr_expect_eq(checked.steps, unchecked.steps);
     cr_expect_eq(checked.time_us, unchecked.time_us);
@@ -64,7 +65,7 @@ Test(last_requests, have_to_be_answered)
         {&broken_loses_reads, "asked to read at"},
     };
     for (size_t i = 0; i < sizeof list / sizeof *list; i++) {
-        struct sim_result result = run(&list[i].type->base, false);
+        struct sim_run_result result = run(&list[i].type->base, false);
         cr_assert(result.violated, "%s", list[i].request);
         cr_expect_eq(result.violation.property, SIM_PROGRESS);
         cr_expect_str_eq(result.check, "progress.clients_not_served");

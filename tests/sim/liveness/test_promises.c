@@ -334,9 +334,9 @@ static const struct sim_node_type *type_of(const struct row *row,
     return &type_under_test.base;
 }
 
-static struct sim_result run(const struct row *row,
-                             const struct sim_node_type *type,
-                             bool keeps_promises, uint64_t seed)
+static struct sim_run_result run(const struct row *row,
+                                 const struct sim_node_type *type,
+                                 bool keeps_promises, uint64_t seed)
 {
     struct harness_options options = {.type = type, .max_steps = 5000000};
     char text[1024];
@@ -352,7 +352,7 @@ Test(promises, each_check_sees_its_defect)
     for (size_t i = 0; i < N_ROWS; i++) {
         for (uint64_t seed = 1; seed <= N_SEEDS; seed++) {
             const struct row *row = &rows[i];
-            struct sim_result result =
+            struct sim_run_result result =
                 run(row, type_of(row, SIM_PROMISES_ALL & ~row->not_promised),
                     true, seed);
             cr_expect(result.violated &&
@@ -366,7 +366,7 @@ Test(promises, each_check_sees_its_defect)
 Test(promises, nothing_else_sees_those_defects)
 {
     for (size_t i = 0; i < N_ROWS; i++) {
-        struct sim_result result =
+        struct sim_run_result result =
             run(&rows[i], type_of(&rows[i], SIM_PROMISES_ALL), false, 1);
         cr_expect_eq(result.verdict, SIM_VERDICT_AS_EXPECTED, "row %zu: %s%s",
                      i, result.contract, result.violation.text);
@@ -382,7 +382,7 @@ Test(promises, a_node_is_held_only_to_what_it_declares)
         bool is_feature = row->not_promised != 0 ||
                           row->check == SIM_CHECK_PRE_VOTE_IGNORED ||
                           row->check == SIM_CHECK_QUORUM_NOT_CHECKED;
-        struct sim_result result = run(row, type_of(row, 0), true, 1);
+        struct sim_run_result result = run(row, type_of(row, 0), true, 1);
         cr_expect_eq(result.violated, is_feature, "row %zu: %s", i,
                      result.violation.text);
     }
@@ -391,8 +391,8 @@ Test(promises, a_node_is_held_only_to_what_it_declares)
 Test(promises, a_correct_node_keeps_them_and_its_hash)
 {
     for (size_t i = 0; i < N_ROWS; i++) {
-        struct sim_result with = run(&rows[i], NULL, true, 1);
-        struct sim_result without = run(&rows[i], NULL, false, 1);
+        struct sim_run_result with = run(&rows[i], NULL, true, 1);
+        struct sim_run_result without = run(&rows[i], NULL, false, 1);
         cr_expect_eq(with.verdict, SIM_VERDICT_AS_EXPECTED, "row %zu: %s", i,
                      with.violation.text);
         cr_expect_eq(with.hash, without.hash, "row %zu", i);

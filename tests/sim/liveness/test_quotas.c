@@ -47,11 +47,12 @@ LEAKS(reads, SIM_INPUT_READ);
 LEAKS(changes, SIM_INPUT_CHANGE);
 LEAKS(transfers, SIM_INPUT_TRANSFER);
 
-static struct sim_result run(const struct sim_node_type *type, uint64_t seed)
+static struct sim_run_result run(const struct sim_node_type *type,
+                                 uint64_t seed)
 {
     char *text =
         harness_read_file("scenarios/test/refused-requests.json", NULL);
-    struct sim_result result =
+    struct sim_run_result result =
         harness_run(text, seed, &(struct harness_options){.type = type});
     free(text);
     return result;
@@ -63,7 +64,7 @@ Test(quotas, each_kind_of_refusal_exhausts_a_quota_that_leaks)
         &broken_leaks_on_commands, &broken_leaks_on_reads,
         &broken_leaks_on_changes, &broken_leaks_on_transfers};
     for (size_t i = 0; i < sizeof types / sizeof(struct broken_type *); i++) {
-        struct sim_result result = run(&types[i]->base, 1);
+        struct sim_run_result result = run(&types[i]->base, 1);
         cr_expect_str_eq(result.violated ? result.headline : "",
                          "No new write succeeded in time", "%s",
                          types[i]->base.name);
@@ -73,7 +74,7 @@ Test(quotas, each_kind_of_refusal_exhausts_a_quota_that_leaks)
 Test(quotas, a_correct_raft_keeps_its_one_leader)
 {
     for (uint64_t seed = 1; seed <= 10; seed++) {
-        struct sim_result result = run(NULL, seed);
+        struct sim_run_result result = run(NULL, seed);
         cr_expect_eq(result.verdict, SIM_VERDICT_AS_EXPECTED);
         cr_expect_eq(result.elections, 1);
     }

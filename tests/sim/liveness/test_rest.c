@@ -18,7 +18,8 @@
     ", 'workload': {'stop': '1s'}, 'faults': [{'at': '0s', 'expire_timer': "   \
     "1}, {'at': '500ms', 'crash': 3, 'for': '2s'}]"
 
-static struct sim_result run(const char *text, const struct broken_type *type)
+static struct sim_run_result run(const char *text,
+                                 const struct broken_type *type)
 {
     struct harness_options options = {.type =
                                           type != NULL ? &type->base : NULL};
@@ -60,7 +61,7 @@ BROKEN_TYPE(sends_late, .outputs = send_late);
 
 Test(rest, entries_reach_a_member_without_a_further_command)
 {
-    struct sim_result result =
+    struct sim_run_result result =
         run(RUN("true", LAGS), &broken_waits_for_command);
     cr_assert(result.violated);
     cr_expect_str_eq(result.check, "progress.entries_wait_for_command");
@@ -80,7 +81,7 @@ Test(rest, a_leader_that_is_only_slow_to_send_them_passes)
 /* The install takes 3.8 s, so it ends just after the probe was sent. */
 Test(rest, a_snapshot_on_its_way_does_not_wait_for_a_command)
 {
-    struct sim_result result =
+    struct sim_run_result result =
         run("{'description': 'x', 'duration': '5s', 'raft': "
             "{'max_bytes_per_message': 96}, 'network': {'delay': '40ms'}, "
             "'workload': {'clients': 4, 'rate': '22/s', 'keys': 1, 'once': "
@@ -96,8 +97,8 @@ Test(rest, a_snapshot_on_its_way_does_not_wait_for_a_command)
 
 Test(rest, a_leader_stays_from_the_first_progress_on)
 {
-    struct sim_result result = run(RUN("true", ", 'workload': {'clients': 0}"),
-                                   &broken_leads_in_silence);
+    struct sim_run_result result = run(
+        RUN("true", ", 'workload': {'clients': 0}"), &broken_leads_in_silence);
     cr_assert(result.violated);
     cr_expect_str_eq(result.check, "progress.leaders_do_not_stay");
     cr_expect_lt(result.time_us, 4 * S);
@@ -105,7 +106,7 @@ Test(rest, a_leader_stays_from_the_first_progress_on)
 
 Test(rest, a_server_that_was_never_added_leaves_a_correct_leader_alone)
 {
-    struct sim_result result = run(
+    struct sim_run_result result = run(
         RUN("true", ", 'nodes': 4, 'members': [1, 2, 3], 'raft': {'pre_vote': "
                     "false, 'check_quorum': false}"),
         NULL);
@@ -126,7 +127,7 @@ Test(rest, a_late_campaign_is_only_a_remark)
 {
     const char *text = RUN("true", ", 'faults': [{'at': '0s', 'expire_timer': "
                                    "1}, {'at': '500ms', 'isolate': 1}]");
-    struct sim_result result = run(text, &broken_campaigns_late);
+    struct sim_run_result result = run(text, &broken_campaigns_late);
     cr_expect(result.had_late_campaign);
     cr_expect_not(result.violated, "%s", result.violation.text);
     cr_expect_not(run(text, NULL).had_late_campaign);

@@ -10,7 +10,8 @@
 #define RUN(more) "{'description': 'x', 'duration': '25s'" more "}"
 #define S UINT64_C(1000000)
 
-static struct sim_result run(const char *text, const struct sim_node_type *type)
+static struct sim_run_result run(const char *text,
+                                 const struct sim_node_type *type)
 {
     struct harness_options options = {.type = type};
     return harness_run(text, 1, &options);
@@ -21,7 +22,7 @@ static struct sim_result run(const char *text, const struct sim_node_type *type)
 static void expect_unserved(const char *text, const struct broken_type *type,
                             const char *check, const char *words)
 {
-    struct sim_result result = run(text, &type->base);
+    struct sim_run_result result = run(text, &type->base);
     cr_assert(result.violated, "%s", text);
     cr_expect_eq(result.violation.property, SIM_PROGRESS);
     cr_expect_str_eq(result.check, check);
@@ -50,7 +51,7 @@ Test(served, clients_do_not_wait_for_ever)
 static void expect_headline(const struct broken_type *type,
                             const char *headline)
 {
-    struct sim_result result =
+    struct sim_run_result result =
         run(RUN(", 'workload': {'operations': {'set': 1, 'read': 1}},"
                 " 'faults': [{'at': '2s', 'crash': 'a follower'}]"),
             &type->base);
@@ -112,7 +113,7 @@ Test(served, only_a_majority_that_works_has_to_serve)
             " 'for': '20s'}]"),
     };
     for (size_t i = 0; i < sizeof list / sizeof *list; i++) {
-        struct sim_result result = run(list[i], NULL);
+        struct sim_run_result result = run(list[i], NULL);
         cr_expect_eq(result.verdict, SIM_VERDICT_AS_EXPECTED, "%s: %s %s",
                      list[i], result.violation.text, result.unmet[0].text);
     }

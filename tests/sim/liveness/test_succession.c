@@ -17,8 +17,8 @@
 
 #define SETTLES "'progress_within': '60s', 'settles': true"
 
-static struct sim_result run(const char *text, const struct broken_type *type,
-                             uint64_t seed)
+static struct sim_run_result run(const char *text,
+                                 const struct broken_type *type, uint64_t seed)
 {
     struct harness_options options = {.type =
                                           type != NULL ? &type->base : NULL};
@@ -71,7 +71,7 @@ BROKEN_TYPE(reconnects_late, .input = hear_late);
 Test(succession, leaders_that_climb_to_the_term_of_a_learner_fail)
 {
     char *text = harness_read_file("scenarios/test/learner-returns.json", NULL);
-    struct sim_result result = run(text, &broken_climbs, 1);
+    struct sim_run_result result = run(text, &broken_climbs, 1);
     cr_assert(result.violated);
     cr_expect_str_eq(result.check, "progress.leaders_do_not_stay");
     cr_expect_eq(run(text, NULL, 1).verdict, SIM_VERDICT_AS_EXPECTED);
@@ -87,7 +87,7 @@ Test(succession, only_settles_forbids_that)
 
 Test(succession, a_scenario_can_expect_the_violation)
 {
-    struct sim_result result =
+    struct sim_run_result result =
         run(RETURNS(SETTLES ", 'violation': 'progress'"), &broken_climbs, 1);
     cr_expect_eq(result.verdict, SIM_VERDICT_AS_EXPECTED);
 }
@@ -95,7 +95,7 @@ Test(succession, a_scenario_can_expect_the_violation)
 /* Saved failures rely on this. */
 Test(succession, another_failure_comes_first)
 {
-    struct sim_result result =
+    struct sim_run_result result =
         run(RETURNS(SETTLES ", 'commits_at_most': 1"), &broken_climbs, 1);
     cr_expect_not(result.violated);
     cr_expect_eq(result.n_unmet, 1);
@@ -104,7 +104,7 @@ Test(succession, another_failure_comes_first)
 Test(succession, a_node_that_is_behind_may_depose_leaders_until_it_hears_one)
 {
     for (uint64_t seed = 1; seed <= 10; seed++) {
-        struct sim_result result =
+        struct sim_run_result result =
             run(RETURNS(SETTLES), &broken_reconnects_late, seed);
         cr_expect_not(result.violated, "%s", result.violation.text);
         cr_expect_gt(result.elections, 20);

@@ -9,7 +9,7 @@
 #include "sim/check/checker.h"
 #include "sim/model/kv.h"
 #include "sim/node/program.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 #include "tests/support/sim_harness.h"
 
 /* The servers are not a Raft. They share one register, and node 2 leads. */
@@ -150,7 +150,7 @@ static struct sim_node_type type = {.abi = SIM_NODE_ABI,
                                     .destroy = destroy,
                                     .program = &program};
 
-static struct sim_result run(struct harness_text *trace)
+static struct sim_run_result run(struct harness_text *trace)
 {
     return harness_run(
         "{'description': 'x', 'duration': '1s', 'workload': {'clients': 1,"
@@ -162,12 +162,12 @@ static struct sim_result run(struct harness_text *trace)
 Test(hidden, faults_hit_the_leader_that_is_shown_and_answers_are_judged)
 {
     struct harness_text trace = {0};
-    struct sim_result result = run(&trace);
+    struct sim_run_result result = run(&trace);
     cr_assert_eq(result.verdict, SIM_VERDICT_AS_EXPECTED, "%s%s",
                  result.contract, result.violation.text);
     cr_expect_not_null(strstr(trace.text, "pause: node 2"), "%s", trace.text);
-    cr_expect_gt(sim_result_evaluated(&result, SIM_ELECTION_SAFETY), 0);
-    cr_expect_gt(sim_result_evaluated(&result, SIM_PROGRESS), 0);
+    cr_expect_gt(result.evaluated[SIM_ELECTION_SAFETY], 0);
+    cr_expect_gt(result.evaluated[SIM_PROGRESS], 0);
     cr_expect_not_null(sim_property_hidden(SIM_STATE_MACHINE_SAFETY, &type));
     cr_expect_eq(result.reads, 1, "the key is read back");
     free(trace.text);
@@ -176,7 +176,7 @@ Test(hidden, faults_hit_the_leader_that_is_shown_and_answers_are_judged)
 Test(hidden, a_second_leader_is_found_without_a_log)
 {
     shared.has_second_leader = true;
-    struct sim_result result = run(NULL);
+    struct sim_run_result result = run(NULL);
     cr_assert(result.violated);
     cr_expect_eq(result.violation.property, SIM_ELECTION_SAFETY);
 }
@@ -186,15 +186,15 @@ Test(hidden, a_second_leader_is_not_found_without_roles)
     shared.has_second_leader = true;
     program.hides_role = true;
     type.shows = 0;
-    struct sim_result result = run(NULL);
+    struct sim_run_result result = run(NULL);
     cr_expect_not(result.violated);
-    cr_expect_eq(sim_result_evaluated(&result, SIM_ELECTION_SAFETY), 0);
+    cr_expect_eq(result.evaluated[SIM_ELECTION_SAFETY], 0);
 }
 
 Test(hidden, a_last_read_has_to_be_answered)
 {
     shared.ignores_reads = true;
-    struct sim_result result = run(NULL);
+    struct sim_run_result result = run(NULL);
     cr_assert(result.violated);
     cr_expect_not_null(strstr(result.violation.text, "asked to read k0 at"),
                        "%s", result.violation.text);

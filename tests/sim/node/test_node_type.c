@@ -10,8 +10,8 @@
 #include "sim/builtin/raft_node.h"
 #include "sim/check/checker.h"
 #include "sim/faults/asks.h"
-#include "sim/scenario/scenario.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
+#include "sim/scenario/parsed.h"
 #include "tests/support/broken_node.h"
 #include "tests/support/broken_run.h"
 #include "tests/support/sim_harness.h"
@@ -102,19 +102,18 @@ Test(node_type, nothing_reads_past_a_short_table)
                 "{'at': '1s', 'crash': '" whom "', 'for': '300ms'},"           \
                 "{'at': '2s', 'isolate': '" whom "', 'for': '300ms'}]"
 
-static struct sim_result run_shy(struct sim_node_type type, uint64_t seed)
+static struct sim_run_result run_shy(struct sim_node_type type, uint64_t seed)
 {
     bool knows = sim_property_hidden(SIM_ELECTION_SAFETY, &type) == NULL;
-    struct sim_result result = broken_run(
+    struct sim_run_result result = broken_run(
         knows ? BUSY("leader") : BUSY("a node"), "none", &type, seed);
     cr_assert_eq(result.verdict, SIM_VERDICT_AS_EXPECTED, "seed %d: %s %s %s",
                  (int)seed, result.contract, result.violation.text,
                  result.unmet[0].text);
-    for (int i = 0; i < (int)sim_property_count(); i++) {
+    for (int i = 0; i < SIM_PROPERTY_COUNT; i++) {
         const char *hidden = sim_property_hidden((enum sim_property)i, &type);
-        cr_expect(hidden == NULL ||
-                      sim_result_evaluated(&result, (enum sim_property)i) == 0,
-                  "%s: %s", sim_property_name((enum sim_property)i), hidden);
+        cr_expect(hidden == NULL || result.evaluated[i] == 0, "%s: %s",
+                  sim_property_name((enum sim_property)i), hidden);
     }
     return result;
 }
@@ -124,7 +123,7 @@ Test(node_type, a_sound_node_may_show_anything)
 {
     for (uint64_t seed = 1; seed <= 10; seed++) {
         struct sim_node_type type = sim_raft_node_type;
-        struct sim_result all = run_shy(type, seed);
+        struct sim_run_result all = run_shy(type, seed);
         for (uint32_t part = 1; part <= SIM_SHOWS_ALL; part <<= 1) {
             type.shows = SIM_SHOWS_ALL & ~part;
             run_shy(type, seed);
@@ -132,7 +131,7 @@ Test(node_type, a_sound_node_may_show_anything)
             run_shy(type, seed);
         }
         type.shows = 0;
-        struct sim_result none = run_shy(type, seed);
+        struct sim_run_result none = run_shy(type, seed);
         cr_expect_eq(none.steps, all.steps);
         cr_expect_eq(none.elections, all.elections);
         cr_expect_eq(none.highest_term, all.highest_term);
@@ -159,9 +158,9 @@ Test(node_type, only_what_a_node_says_it_shows_is_read)
     for (uint64_t seed = 1; seed <= 5; seed++) {
         struct sim_node_type type = sim_raft_node_type;
         type.shows = SIM_SHOWS_ROLE | SIM_SHOWS_LEADER;
-        struct sim_result all = run_shy(type, seed);
+        struct sim_run_result all = run_shy(type, seed);
         type.inspect = inspect_role;
-        struct sim_result little = run_shy(type, seed);
+        struct sim_run_result little = run_shy(type, seed);
         cr_expect_eq(little.hash, all.hash);
         cr_expect_eq(little.commits, all.commits);
     }
@@ -173,9 +172,9 @@ Test(node_type, a_hard_state_may_be_durable_at_once)
 {
     for (uint64_t seed = 1; seed <= 10; seed++) {
         struct sim_node_type type = sim_raft_node_type;
-        struct sim_result late = run_shy(type, seed);
+        struct sim_run_result late = run_shy(type, seed);
         type.assumes = SIM_ASSUMES_HARD_STATE_AT_ONCE | SIM_ASSUMES_FIFO;
-        struct sim_result soon = run_shy(type, seed);
+        struct sim_run_result soon = run_shy(type, seed);
         cr_expect_gt(soon.evaluated[SIM_ONE_VOTE_PER_TERM], 0);
         cr_expect_gt(soon.evaluated[SIM_DURABLE_BEFORE_ACKNOWLEDGED], 0);
         cr_expect_neq(soon.hash, late.hash);
@@ -191,7 +190,7 @@ Test(node_type, a_sound_node_may_show_nothing)
     type.classify = NULL;
     type.describe = NULL;
     for (uint64_t seed = 1; seed <= 10; seed++) {
-        struct sim_result result = run_shy(type, seed);
+        struct sim_run_result result = run_shy(type, seed);
         cr_expect_gt(result.commits, 100);
         cr_expect_gt(result.evaluated[SIM_PROGRESS], 0);
         cr_expect_gt(result.evaluated[SIM_STATE_MACHINE_SAFETY], 0);

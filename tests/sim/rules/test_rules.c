@@ -10,8 +10,8 @@
 #include "sim/explain/why.h"
 #include "sim/rules/rules.h"
 #include "sim/run/internal.h"
-#include "sim/scenario/scenario.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
+#include "sim/scenario/parsed.h"
 #include "tests/support/broken_node.h"
 #include "tests/support/broken_run.h"
 #include "tests/support/effort.h"
@@ -66,8 +66,8 @@ Test(rules, a_rule_guards_safety_or_availability)
 /* --- the verdict ---------------------------------------------------------- */
 
 /* Runs a scenario with the keys `body`, and with the rules checked. */
-static struct sim_result run_by_rules(const char *body,
-                                      const struct sim_node_type *type)
+static struct sim_run_result run_by_rules(const char *body,
+                                          const struct sim_node_type *type)
 {
     struct harness_options options = {.type = type, .max_steps = 5000000};
     char text[4096];
@@ -83,7 +83,7 @@ static struct sim_result run_by_rules(const char *body,
 static void expect_failure(const char *body, const struct broken_type *type,
                            const char *rule)
 {
-    struct sim_result result = run_by_rules(body, &type->base);
+    struct sim_run_result result = run_by_rules(body, &type->base);
     cr_assert_not(result.violated, "%s", result.violation.text);
     cr_assert_eq(result.verdict, SIM_VERDICT_UNEXPECTED);
     cr_assert_not_null(result.rule);
@@ -113,7 +113,7 @@ Test(rules, what_only_leases_rely_on_is_no_safety_rule_without_them)
 {
     struct broken_type type = broken_claims_an_order;
     type.base.features &= ~(uint32_t)SIM_FEATURE_LEASES;
-    struct sim_result result = run_by_rules(BROKEN_ELECTION, &type.base);
+    struct sim_run_result result = run_by_rules(BROKEN_ELECTION, &type.base);
     cr_expect_eq(result.verdict, SIM_VERDICT_AS_EXPECTED);
     cr_expect_null(result.rule);
 }
@@ -144,7 +144,7 @@ static void expect_sound_of(const struct sim_node_type *type, const char *name,
     char *text = harness_read_file(path, NULL);
     for (uint64_t seed = 1; seed <= effort(seeds); seed++) {
         struct sim_scenario *scenario = harness_parse(text, seed);
-        struct sim_options options = {
+        struct sim_run_options options = {
             .seed = seed,
             .node_type = type,
             .checks = true,
@@ -152,7 +152,7 @@ static void expect_sound_of(const struct sim_node_type *type, const char *name,
             .max_steps = 5000000,
         };
         struct sim_simulation *simulation =
-            sim_simulation_new(scenario, &options);
+            sim_simulation_new_run(scenario, &options);
         while (sim_simulation_advance(simulation, UINT64_MAX) ==
                SIM_VERDICT_RUNNING) {
         }

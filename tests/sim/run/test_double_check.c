@@ -66,15 +66,15 @@ BROKEN_TYPE(waits_by_its_address, .outputs = wait_by_address);
 
 /* --- tools ---------------------------------------------------------------- */
 
-static struct sim_options options_of(const struct sim_node_type *type,
-                                     uint64_t seed)
+static struct sim_run_options options_of(const struct sim_node_type *type,
+                                         uint64_t seed)
 {
-    return (struct sim_options){
+    return (struct sim_run_options){
         .seed = seed, .node_type = type, .checks = true, .max_steps = 5000000};
 }
 
 static struct sim_double_check *run_twice(const struct sim_scenario *scenario,
-                                          const struct sim_options *options,
+                                          const struct sim_run_options *options,
                                           uint64_t slice)
 {
     struct sim_double_check *check = sim_double_check_new(scenario, options);
@@ -87,12 +87,14 @@ static struct sim_double_check *run_twice(const struct sim_scenario *scenario,
 static struct sim_difference difference_of(const struct sim_node_type *type)
 {
     struct sim_scenario *scenario = harness_parse(busy, 1);
-    struct sim_options options = options_of(type, 1);
+    struct sim_run_options options = options_of(type, 1);
     struct sim_double_check *check = run_twice(scenario, &options, 2048);
     struct sim_difference difference;
     cr_assert(sim_double_check_differs(check), "%s", type->name);
     sim_double_check_describe(check, &difference);
-    cr_expect_neq(sim_simulation_result(sim_double_check_first(check))->verdict, SIM_VERDICT_RUNNING);
+    cr_expect_neq(
+        sim_simulation_run_result(sim_double_check_first(check))->verdict,
+        SIM_VERDICT_RUNNING);
     sim_double_check_free(check);
     sim_scenario_free(scenario);
     return difference;
@@ -106,7 +108,7 @@ Test(double_check, finds_nothing_in_runs_that_repeat)
     char *text = harness_read_file("scenarios/swarm.json", &size);
     for (uint64_t seed = 1; seed <= N_SEEDS; seed++) {
         struct sim_scenario *scenario = harness_parse_text(text, seed);
-        struct sim_options options = options_of(&sim_raft_node_type, seed);
+        struct sim_run_options options = options_of(&sim_raft_node_type, seed);
         for (uint64_t slice = 1; slice < 10000; slice *= 17) {
             struct sim_double_check *check =
                 run_twice(scenario, &options, slice);
@@ -123,15 +125,16 @@ Test(double_check, leaves_the_first_run_as_it_is)
 {
     struct harness_text plain = {.size = 0}, twice = {.size = 0};
     struct harness_options how = {.trace = &plain};
-    struct sim_result alone = harness_run(busy, 7, &how);
+    struct sim_run_result alone = harness_run(busy, 7, &how);
     struct sim_scenario *scenario = harness_parse(busy, 7);
     struct sim_recording *recording = sim_recording_new();
-    struct sim_options options = options_of(&sim_raft_node_type, 7);
+    struct sim_run_options options = options_of(&sim_raft_node_type, 7);
     twice.base = plain.base;
     options.trace = &twice.base;
     options.recording = recording;
     struct sim_double_check *check = run_twice(scenario, &options, 100);
-    const struct sim_result *result = sim_simulation_result(sim_double_check_first(check));
+    const struct sim_run_result *result =
+        sim_simulation_run_result(sim_double_check_first(check));
     cr_expect(!sim_double_check_differs(check));
     cr_expect_eq(result->hash, alone.hash);
     cr_expect_eq(result->verdict, alone.verdict);

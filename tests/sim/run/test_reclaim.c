@@ -14,30 +14,31 @@
 #define NEVER (UINT32_MAX - 1)
 
 struct outcome {
-    struct sim_result result;
+    struct sim_run_result result;
     uint32_t let_go, left; /* tree nodes */
 };
 
 static struct outcome run_of(const struct sim_scenario *scenario, uint64_t seed,
-                             const struct sim_options *options)
+                             const struct sim_run_options *options)
 {
-    struct sim_options how = *options;
+    struct sim_run_options how = *options;
     how.seed = seed;
     how.node_type = &sim_raft_node_type;
     how.max_steps = SIM_UNLIMITED;
-    struct sim_simulation *simulation = sim_simulation_new(scenario, &how);
+    struct sim_simulation *simulation = sim_simulation_new_run(scenario, &how);
     while (sim_simulation_advance(simulation, UINT64_MAX) ==
            SIM_VERDICT_RUNNING) {
     }
     const struct sim_log_tree *tree = simulation->cluster->tree;
-    struct outcome outcome = {.result = *sim_simulation_result(simulation),
+    struct outcome outcome = {.result = *sim_simulation_run_result(simulation),
                               .let_go = sim_log_tree_base(tree)};
     outcome.left = sim_log_tree_count(tree) - outcome.let_go;
     sim_simulation_free(simulation);
     return outcome;
 }
 
-static void compare(const struct sim_result *a, const struct sim_result *b)
+static void compare(const struct sim_run_result *a,
+                    const struct sim_run_result *b)
 {
     cr_assert_eq(a->verdict, b->verdict);
     cr_assert_eq(a->steps, b->steps);
@@ -62,10 +63,10 @@ static int compare_seeds(const char *file, uint64_t seeds)
         struct sim_scenario *scenario = harness_parse_text(text, seed);
         struct outcome whole = run_of(
             scenario, seed,
-            &(struct sim_options){.checks = true, .reclaim_every = NEVER});
+            &(struct sim_run_options){.checks = true, .reclaim_every = NEVER});
         struct outcome part = run_of(
             scenario, seed,
-            &(struct sim_options){.checks = true, .reclaim_every = ALWAYS});
+            &(struct sim_run_options){.checks = true, .reclaim_every = ALWAYS});
         cr_assert_eq(whole.let_go, 0);
         compare(&whole.result, &part.result);
         n_let_go += part.let_go > 0 ? 1 : 0;
@@ -106,7 +107,7 @@ Test(reclaim, changes_nothing_where_there_are_snapshots)
 #define COMPACTS " 'snapshots': {'every': 100, 'keep': 10},"
 
 static struct outcome run_text(const char *text,
-                               const struct sim_options *options)
+                               const struct sim_run_options *options)
 {
     struct sim_scenario *scenario = harness_parse(text, 7);
     struct outcome outcome = run_of(scenario, 7, options);
@@ -118,8 +119,8 @@ static struct outcome run_text(const char *text,
 Test(reclaim, leaves_what_is_alive)
 {
     for (int checks = 0; checks <= 1; checks++) {
-        struct sim_options options = {.checks = checks == 1,
-                                      .reclaim_every = ALWAYS};
+        struct sim_run_options options = {.checks = checks == 1,
+                                          .reclaim_every = ALWAYS};
         struct outcome outcome = run_text(CALM(COMPACTS), &options);
         cr_assert_gt(outcome.result.commits, 2000);
         cr_assert_gt(outcome.let_go, 2000);
@@ -130,7 +131,7 @@ Test(reclaim, leaves_what_is_alive)
 /* By itself, in batches. */
 Test(reclaim, comes_now_and_then)
 {
-    struct sim_options options = {.checks = true, .unhashed = true};
+    struct sim_run_options options = {.checks = true, .unhashed = true};
     struct outcome outcome =
         run_text("{'description': 'x', 'duration': '70s', 'nodes': 1,"
                  " 'workload': {'clients': 12, 'rate': '2000/s',"
@@ -144,7 +145,7 @@ Test(reclaim, comes_now_and_then)
 
 static void check_keeps_all(const char *text, bool explain)
 {
-    struct sim_options options = {
+    struct sim_run_options options = {
         .checks = true, .explain = explain, .reclaim_every = ALWAYS};
     struct outcome outcome = run_text(text, &options);
     cr_assert_gt(outcome.result.commits, 500);
@@ -165,7 +166,7 @@ Test(reclaim, keeps_all_that_may_be_asked_for)
 /* A machine that is down, or behind, has only what it has. */
 Test(reclaim, waits_for_all_machines)
 {
-    struct sim_options options = {.checks = true, .reclaim_every = ALWAYS};
+    struct sim_run_options options = {.checks = true, .reclaim_every = ALWAYS};
     struct outcome outcome = run_text(
         CALM(COMPACTS " 'faults': [{'at': '3s', 'crash': 3}],"), &options);
     cr_assert_gt(outcome.let_go, 100);

@@ -8,28 +8,29 @@
 #include "sim/base/memory.h"
 #include "sim/builtin/raft_node.h"
 #include "sim/run/recording_json.h"
+#include "sim/run/simulation.h"
 #include "sim/scenario/expand.h"
-#include "sim/simulation.h"
 #include "tests/support/effort.h"
 #include "tests/support/sim_harness.h"
 
 #define N_SEEDS effort(25)
 
-static struct sim_result run(const struct sim_scenario *scenario, uint64_t seed,
-                             struct sim_recording *recording)
+static struct sim_run_result run(const struct sim_scenario *scenario,
+                                 uint64_t seed, struct sim_recording *recording)
 {
-    struct sim_options options = {
+    struct sim_run_options options = {
         .seed = seed,
         .node_type = &sim_raft_node_type,
         .checks = true,
         .max_steps = 5000000,
         .recording = recording,
     };
-    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
+    struct sim_simulation *simulation =
+        sim_simulation_new_run(scenario, &options);
     while (sim_simulation_advance(simulation, UINT64_MAX) ==
            SIM_VERDICT_RUNNING) {
     }
-    struct sim_result result = *sim_simulation_result(simulation);
+    struct sim_run_result result = *sim_simulation_run_result(simulation);
     sim_simulation_free(simulation);
     return result;
 }
@@ -61,8 +62,8 @@ static void follow_file(const char *name, uint64_t seeds)
     for (uint64_t seed = 1; seed <= seeds; seed++) {
         struct sim_scenario *scenario = harness_parse_text(text, seed);
         struct sim_recording *recording = sim_recording_new();
-        struct sim_result plain = run(scenario, seed, NULL);
-        struct sim_result first = run(scenario, seed, recording);
+        struct sim_run_result plain = run(scenario, seed, NULL);
+        struct sim_run_result first = run(scenario, seed, recording);
         cr_assert_eq(first.hash, plain.hash, "%s, seed %" PRIu64, name, seed);
         cr_assert_eq(recording->n_steps, first.steps);
         sim_scenario_free(scenario);
@@ -72,13 +73,13 @@ static void follow_file(const char *name, uint64_t seeds)
         scenario = harness_parse_text(expanded, seed + 1000);
         recording = through_json(recording);
         sim_recording_follow(recording);
-        struct sim_result other = run(scenario, seed + 1000, recording);
+        struct sim_run_result other = run(scenario, seed + 1000, recording);
         cr_assert(!recording->parting.parted,
                   "%s, seed %" PRIu64 ": parted at step %" PRIu64, name, seed,
                   recording->parting.step);
         cr_assert_eq(other.hash, first.hash, "%s, seed %" PRIu64, name, seed);
         cr_assert_eq(other.verdict, first.verdict);
-        struct sim_result apart = run(scenario, seed + 1000, NULL);
+        struct sim_run_result apart = run(scenario, seed + 1000, NULL);
         cr_assert_neq(apart.hash, first.hash);
         sim_recording_free(recording);
         sim_scenario_free(scenario);
@@ -112,7 +113,7 @@ Test(recording, tells_where_a_run_parts)
 {
     struct sim_scenario *scenario = harness_parse(chatter, 3);
     struct sim_recording *recording = sim_recording_new();
-    struct sim_result first = run(scenario, 3, recording);
+    struct sim_run_result first = run(scenario, 3, recording);
     uint32_t parted = 0;
     sim_recording_follow(recording);
     for (size_t i = 0; i < recording->n_tracks; i++) {
@@ -124,7 +125,7 @@ Test(recording, tells_where_a_run_parts)
         track->values[0] =
             track->purpose == SIM_STREAM_LINK ? before + 100000 : before ^ 1;
         sim_recording_follow(recording);
-        struct sim_result other = run(scenario, 4, recording);
+        struct sim_run_result other = run(scenario, 4, recording);
         const struct sim_parting *parting = &recording->parting;
         track->values[0] = before;
         cr_assert(parting->parted || other.hash == first.hash ||
@@ -138,7 +139,7 @@ Test(recording, tells_where_a_run_parts)
     }
     cr_assert_geq(parted, 10);
     sim_recording_follow(recording);
-    struct sim_result again = run(scenario, 5, recording);
+    struct sim_run_result again = run(scenario, 5, recording);
     cr_assert_eq(again.hash, first.hash);
     cr_assert(!recording->parting.parted);
     sim_recording_free(recording);

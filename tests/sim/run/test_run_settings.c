@@ -9,11 +9,11 @@
 
 #define S UINT64_C(1000000)
 
-static struct sim_result run(const char *text, uint64_t seed, char **story)
+static struct sim_run_result run(const char *text, uint64_t seed, char **story)
 {
     struct harness_text trace = {.text = NULL};
     struct harness_options options = {.trace = &trace};
-    struct sim_result result = harness_run(text, seed, &options);
+    struct sim_run_result result = harness_run(text, seed, &options);
     cr_assert_not_null(trace.text);
     *story = trace.text;
     return result;
@@ -38,7 +38,7 @@ static uint32_t count_same(const char *text)
     run(text, 1, &first);
     for (uint64_t seed = 1; seed <= N_SEEDS; seed++) {
         char *story;
-        struct sim_result result = run(text, seed, &story);
+        struct sim_run_result result = run(text, seed, &story);
         cr_assert_eq(result.seed, seed);
         cr_assert_geq(result.elections, 2);
         same += strcmp(story, first) == 0;
@@ -108,7 +108,7 @@ Test(run_settings, the_seed_draws_all_else)
 Test(run_settings, nobody_waits_and_nothing_heals)
 {
     char *never, *usual;
-    struct sim_result result =
+    struct sim_run_result result =
         run(CRASH("'progress_within': 'never'"), 1, &never);
     cr_assert_eq(result.verdict, SIM_VERDICT_AS_EXPECTED);
     cr_assert_eq(result.time_us, 3 * S);
@@ -137,7 +137,7 @@ Test(run_settings, standing_still_is_no_violation)
     char usual[256];
     snprintf(never, sizeof never, text, "'progress_within': 'never'");
     snprintf(usual, sizeof usual, text, "");
-    struct sim_result result = harness_run(never, 1, NULL);
+    struct sim_run_result result = harness_run(never, 1, NULL);
     cr_assert_eq(result.verdict, SIM_VERDICT_AS_EXPECTED);
     cr_assert_eq(result.time_us, 30 * S);
     result = harness_run(usual, 1, NULL);
@@ -150,7 +150,7 @@ Test(run_settings, standing_still_is_no_violation)
 Test(run_settings, the_rest_of_the_claim_is_judged)
 {
     char *story;
-    struct sim_result result = harness_run(
+    struct sim_run_result result = harness_run(
         CRASH("'progress_within': 'never', 'commits_at_least': 100000"), 1,
         NULL);
     cr_assert_eq(result.verdict, SIM_VERDICT_UNEXPECTED);

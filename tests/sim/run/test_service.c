@@ -6,9 +6,9 @@
 
 #define RUN(more) "{'description': 'x', 'duration': '4s'" more "}"
 
-static struct sim_result run(const char *text)
+static struct sim_run_result run(const char *text)
 {
-    struct sim_result result = harness_run(text, 1, NULL);
+    struct sim_run_result result = harness_run(text, 1, NULL);
     cr_assert_eq(result.verdict, SIM_VERDICT_AS_EXPECTED, "%s", text);
     return result;
 }
@@ -30,7 +30,7 @@ Test(service, counts_the_time_without_a_leader)
         {RUN(", 'faults': [{'at': '0s', 'crash': [2, 3]}]"), 4000000, 4000000},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        struct sim_result result = run(cases[i].text);
+        struct sim_run_result result = run(cases[i].text);
         cr_expect_geq(result.leaderless_us, cases[i].least_us,
                       "%zu: %" PRIu64 " us", i, result.leaderless_us);
         cr_expect_leq(result.leaderless_us, cases[i].most_us,
@@ -69,14 +69,14 @@ Test(service, counts_recoveries)
 /* The crash of a leader takes an election; that of a follower, a round. */
 Test(service, measures_recoveries)
 {
-    struct sim_result slow =
+    struct sim_run_result slow =
         run(RUN(", 'faults': [{'at': '1s', 'crash': 'leader', 'for': '1s'},"
                 "{'at': '3s', 'pause': 'a follower', 'for': '100ms'}]"));
     cr_assert_eq(slow.recoveries, 2);
     cr_expect_geq(slow.longest_recovery_us, 150000);
     cr_expect_leq(slow.longest_recovery_us, 700000);
     cr_expect_gt(slow.recovery_us, slow.longest_recovery_us);
-    struct sim_result quick =
+    struct sim_run_result quick =
         run(RUN(", 'faults': [{'at': '1s', 'pause': 'a follower', 'for': "
                 "'100ms'}]"));
     cr_assert_eq(quick.recoveries, 1);
@@ -88,7 +88,7 @@ Test(service, measures_recoveries)
  * takes a whole round of 40 ms. */
 Test(service, waits_for_something_new)
 {
-    struct sim_result result =
+    struct sim_run_result result =
         run(RUN(", 'network': {'delay': '20ms'}, 'workload': {'clients': 8, "
                 "'rate': '100/s'}, 'faults': [{'at': '1s', 'pause': 'a "
                 "follower', 'for': '100ms'}]"));
@@ -98,8 +98,8 @@ Test(service, waits_for_something_new)
 
 Test(service, counts_bytes)
 {
-    struct sim_result idle = run(RUN(", 'workload': {'clients': 0}"));
-    struct sim_result busy = run(RUN(""));
+    struct sim_run_result idle = run(RUN(", 'workload': {'clients': 0}"));
+    struct sim_run_result busy = run(RUN(""));
     cr_expect_gt(idle.bytes_sent, 10 * idle.messages_sent);
     cr_expect_gt(busy.bytes_sent, 2 * idle.bytes_sent);
 }

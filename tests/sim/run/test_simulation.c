@@ -16,7 +16,7 @@
 #define RUN(duration, rest)                                                    \
     "{'description': 'x', 'duration': '" duration "'" rest "}"
 
-static uint64_t waits_of(const struct sim_result *result)
+static uint64_t waits_of(const struct sim_run_result *result)
 {
     return result->evaluated[SIM_PROGRESS];
 }
@@ -26,7 +26,7 @@ static uint64_t waits_of(const struct sim_result *result)
 Test(simulation, a_run_lasts_its_duration)
 {
     for (uint64_t seed = 1; seed <= 10; seed++) {
-        struct sim_result result = harness_run(RUN("2s", ""), seed, NULL);
+        struct sim_run_result result = harness_run(RUN("2s", ""), seed, NULL);
         cr_expect_eq(result.verdict, SIM_VERDICT_AS_EXPECTED);
         cr_expect_gt(result.time_us, 2 * S); /* the last wait */
         cr_expect_lt(result.time_us, 2 * S + 200 * MS);
@@ -41,13 +41,13 @@ Test(simulation, a_run_lasts_its_duration)
 Test(simulation, disks_fail_by_themselves_until_the_end)
 {
     for (uint64_t seed = 1; seed <= 10; seed++) {
-        struct sim_result result = harness_run(
+        struct sim_run_result result = harness_run(
             RUN("3s", ", 'disk': {'fsync_errors': '3%'}"), seed, NULL);
         cr_expect_eq(result.verdict, SIM_VERDICT_AS_EXPECTED);
         cr_expect_gt(result.write_errors, 0);
         cr_expect_gt(result.restarts, 0);
         cr_expect_gt(waits_of(&result), 0);
-        struct sim_result dead =
+        struct sim_run_result dead =
             harness_run(RUN("1s", ", 'disk': {'fsync_errors': 1}"), seed, NULL);
         cr_expect_eq(dead.verdict, SIM_VERDICT_AS_EXPECTED);
         cr_expect_gt(dead.write_errors, 0);
@@ -62,7 +62,7 @@ Test(simulation, a_run_is_longer_while_it_waits_for_progress)
     static const char *const list[] = {RUN("1us", ""), RUN("50ms", ""),
                                        RUN("1us", ", 'nodes': 1")};
     for (size_t i = 0; i < 3; i++) {
-        struct sim_result result = harness_run(list[i], 3, NULL);
+        struct sim_run_result result = harness_run(list[i], 3, NULL);
         cr_expect_eq(result.verdict, SIM_VERDICT_AS_EXPECTED);
         cr_expect_gt(result.time_us, 100 * MS);
         cr_expect_lt(result.time_us, 2 * S);
@@ -72,7 +72,7 @@ Test(simulation, a_run_is_longer_while_it_waits_for_progress)
 
 Test(simulation, no_workload_is_no_obstacle_to_progress)
 {
-    struct sim_result result =
+    struct sim_run_result result =
         harness_run(RUN("2s", ", 'workload': {'clients': 0}"), 1, NULL);
     cr_expect_eq(result.verdict, SIM_VERDICT_AS_EXPECTED);
     cr_expect_eq(waits_of(&result), 2);
@@ -83,13 +83,13 @@ Test(simulation, no_workload_is_no_obstacle_to_progress)
 
 Test(simulation, the_smallest_and_the_largest_cluster)
 {
-    struct sim_result one = harness_run(
+    struct sim_run_result one = harness_run(
         RUN("2s", ", 'nodes': 1, 'expect': {'commits_at_least': 100,"
                   " 'elections_at_most': 1}"),
         1, NULL);
     cr_expect_eq(one.verdict, SIM_VERDICT_AS_EXPECTED);
     cr_expect_eq(one.messages_sent, 0);
-    struct sim_result most =
+    struct sim_run_result most =
         harness_run(RUN("400ms", ", 'nodes': 128, 'workload': {'rate': '20/s'},"
                                  " 'raft': {'heartbeat_interval': '100ms'}"),
                     1, NULL);
@@ -124,7 +124,7 @@ Test(simulation, no_progress_is_found_at_the_stated_time)
          1200 * MS},
     };
     for (size_t i = 0; i < sizeof list / sizeof list[0]; i++) {
-        struct sim_result result = harness_run(list[i].text, 1, NULL);
+        struct sim_run_result result = harness_run(list[i].text, 1, NULL);
         cr_expect_eq(result.verdict, SIM_VERDICT_UNEXPECTED);
         cr_expect(result.violated);
         cr_expect_eq(result.violation.property, SIM_PROGRESS);
@@ -137,7 +137,7 @@ Test(simulation, no_progress_is_found_at_the_stated_time)
 /* A new commit is not enough: every node has to apply it. */
 Test(simulation, progress_means_all_nodes)
 {
-    struct sim_result result = harness_run(
+    struct sim_run_result result = harness_run(
         RUN("3s", ", 'network': {'links': [{'from': 'all', 'to': 3,"
                   " 'drop': 1}]}, 'expect': {'progress_within': '2s'}"),
         1, NULL);
@@ -153,7 +153,7 @@ Test(simulation, progress_means_all_nodes)
  * waits its turn. */
 Test(simulation, overload_is_no_lack_of_progress)
 {
-    struct sim_result result = harness_run(
+    struct sim_run_result result = harness_run(
         RUN("8s", ", 'network': {'drop': '20%'}, 'workload': {'clients': 300,"
                   " 'rate': 'max', 'timeout': '20ms'}"),
         1, NULL);
@@ -165,7 +165,7 @@ Test(simulation, overload_is_no_lack_of_progress)
  */
 Test(simulation, a_wait_behind_a_backlog_has_no_result)
 {
-    struct sim_result result = harness_run(
+    struct sim_run_result result = harness_run(
         RUN("1s", ", 'network': {'drop': '20%'}, 'workload': {'clients': 300,"
                   " 'rate': 'max', 'timeout': '20ms'}, 'expect':"
                   " {'progress_within': '500ms'}"),
@@ -183,7 +183,7 @@ Test(simulation, a_node_that_is_alone_need_not_show_its_role)
     type.shows = 0;
     type.inspect = NULL;
     struct harness_options options = {.type = &type};
-    struct sim_result result =
+    struct sim_run_result result =
         harness_run(RUN("1s", ", 'nodes': 1"), 1, &options);
     cr_expect_eq(result.verdict, SIM_VERDICT_AS_EXPECTED, "%s",
                  result.violation.text);
@@ -191,7 +191,7 @@ Test(simulation, a_node_that_is_alone_need_not_show_its_role)
 
 Test(simulation, a_violation_may_be_what_is_expected)
 {
-    struct sim_result result =
+    struct sim_run_result result =
         harness_run(RUN("1s", DEAF ", 'expect': {'progress_within': '700ms',"
                                    " 'violation': 'progress'}"),
                     1, NULL);
@@ -244,7 +244,7 @@ Test(simulation, progress_is_looked_for_when_all_is_calm_and_only_then)
          2},
     };
     for (size_t i = 0; i < sizeof list / sizeof list[0]; i++) {
-        struct sim_result result = harness_run(list[i].text, 1, NULL);
+        struct sim_run_result result = harness_run(list[i].text, 1, NULL);
         cr_expect_eq(result.verdict, SIM_VERDICT_AS_EXPECTED, "%s",
                      list[i].text);
         cr_expect_eq(waits_of(&result), list[i].waits, "%s: %" PRIu64,
@@ -271,7 +271,7 @@ Test(simulation, at_the_end_everything_heals_for_a_last_wait)
                            " 'until': '4s', 'commits_at_most': 0}, {'from':"
                            " '3s', 'commits_at_most': 0}]}"),
                  faults[i]);
-        struct sim_result result = harness_run(text, 1, NULL);
+        struct sim_run_result result = harness_run(text, 1, NULL);
         cr_expect_eq(result.verdict, SIM_VERDICT_AS_EXPECTED, "%s: %s",
                      faults[i], result.unmet[0].text);
         cr_expect_eq(waits_of(&result), 2, "%s", faults[i]);
@@ -284,7 +284,7 @@ Test(simulation, at_the_end_everything_heals_for_a_last_wait)
 /* After the duration the script is over: nothing cuts the last wait short. */
 Test(simulation, no_step_begins_after_the_duration)
 {
-    struct sim_result result = harness_run(
+    struct sim_run_result result = harness_run(
         RUN("1s", DEAF ", 'faults': [{'at': '900ms', 'heal': 'all'},"
                        " {'after': '500ms', 'crash': 'all', 'optional': true}],"
                        " 'expect': {'progress_within': '5s'}"),
@@ -304,7 +304,8 @@ Test(simulation, no_step_begins_after_the_duration)
               " '300ms', 'for': '200ms'}], 'faults': [{'at': '1500ms',"        \
               " 'heal': 'all'}]")
 
-static void expect_same(const struct sim_result *a, const struct sim_result *b)
+static void expect_same(const struct sim_run_result *a,
+                        const struct sim_run_result *b)
 {
     cr_expect_eq(a->hash, b->hash);
     cr_expect_eq(a->steps, b->steps);
@@ -318,13 +319,13 @@ Test(simulation, slices_of_any_size_make_the_same_run)
 {
     static const uint64_t slices[] = {1, 2, 7, 1000, UINT64_MAX};
     for (uint64_t seed = 1; seed <= 3; seed++) {
-        struct sim_result whole = harness_run(BUSY, seed, NULL);
+        struct sim_run_result whole = harness_run(BUSY, seed, NULL);
         for (size_t i = 0; i < 5; i++) {
             struct harness_options options = {.slice = slices[i]};
-            struct sim_result result = harness_run(BUSY, seed, &options);
+            struct sim_run_result result = harness_run(BUSY, seed, &options);
             expect_same(&result, &whole);
         }
-        struct sim_result other = harness_run(BUSY, seed + 100, NULL);
+        struct sim_run_result other = harness_run(BUSY, seed + 100, NULL);
         cr_expect_neq(other.hash, whole.hash);
     }
 }
@@ -334,8 +335,8 @@ Test(simulation, observers_disturb_nothing)
     for (uint64_t seed = 1; seed <= 5; seed++) {
         struct harness_text text;
         struct harness_options options = {.no_checks = true};
-        struct sim_result plain = harness_run(BUSY, seed, NULL);
-        struct sim_result result = harness_run(BUSY, seed, &options);
+        struct sim_run_result plain = harness_run(BUSY, seed, NULL);
+        struct sim_run_result result = harness_run(BUSY, seed, &options);
         cr_expect_eq(result.evaluated[SIM_LOG_MATCHING], 0);
         cr_expect_gt(plain.evaluated[SIM_LOG_MATCHING], 0);
         expect_same(&result, &plain);
@@ -352,7 +353,7 @@ Test(simulation, a_limit_of_steps_leaves_it_undecided)
 {
     for (uint64_t limit = 1; limit <= 1000; limit += 333) {
         struct harness_options options = {.max_steps = limit};
-        struct sim_result result = harness_run(
+        struct sim_run_result result = harness_run(
             RUN("10s", ", 'nodes': 1, 'faults': [{'at': '9s', 'crash': 1}],"
                        " 'expect': {'commits_at_least': 1000000}"),
             1, &options);
@@ -369,18 +370,18 @@ Test(simulation, a_limit_of_virtual_time_leaves_it_undecided)
     static const char scenario[] =
         RUN("10s", ", 'nodes': 3, 'expect': {'commits_at_least': 1000000}");
     struct harness_options none = {0};
-    struct sim_result whole = harness_run(scenario, 1, &none);
+    struct sim_run_result whole = harness_run(scenario, 1, &none);
     cr_assert_eq(whole.verdict, SIM_VERDICT_UNEXPECTED);
     for (uint64_t limit_us = 1; limit_us < 10 * S; limit_us += 3 * S) {
         struct harness_options options = {.max_time_us = limit_us};
-        struct sim_result result = harness_run(scenario, 1, &options);
+        struct sim_run_result result = harness_run(scenario, 1, &options);
         cr_expect_eq(result.verdict, SIM_VERDICT_TIME_LIMIT);
         cr_expect_leq(result.time_us, limit_us);
         cr_expect_lt(result.steps, whole.steps);
         cr_expect_eq(result.n_unmet, 0);
     }
     struct harness_options enough = {.max_time_us = whole.time_us};
-    struct sim_result same = harness_run(scenario, 1, &enough);
+    struct sim_run_result same = harness_run(scenario, 1, &enough);
     expect_same(&same, &whole);
 }
 
@@ -392,11 +393,12 @@ Test(simulation, a_slice_ends_where_nothing_but_clients_lives)
         harness_parse(RUN("1000h", ", 'workload': {'clients': 1000}, 'faults':"
                                    " [{'at': '1s', 'crash': 'all'}]"),
                       1);
-    struct sim_options options = {.seed = 1,
-                                  .node_type = &sim_raft_node_type,
-                                  .checks = true,
-                                  .max_steps = SIM_UNLIMITED};
-    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
+    struct sim_run_options options = {.seed = 1,
+                                      .node_type = &sim_raft_node_type,
+                                      .checks = true,
+                                      .max_steps = SIM_UNLIMITED};
+    struct sim_simulation *simulation =
+        sim_simulation_new_run(scenario, &options);
     for (uint32_t i = 0; i < 1000; i++) {
         cr_assert_eq(sim_simulation_advance(simulation, 100),
                      SIM_VERDICT_RUNNING);
@@ -481,7 +483,7 @@ static const struct sim_node_type parrot_type = {
 Test(simulation, time_that_stands_still_is_found)
 {
     struct harness_options options = {.type = &parrot_type, .no_checks = true};
-    struct sim_result result = harness_run(
+    struct sim_run_result result = harness_run(
         RUN("1s", ", 'nodes': 2, 'network': {'delay': '0us'}"), 1, &options);
     cr_expect_eq(result.verdict, SIM_VERDICT_CONTRACT);
     cr_expect_not_null(
@@ -492,7 +494,7 @@ Test(simulation, time_that_stands_still_is_found)
 /* Without any delay real nodes still let time go on. */
 Test(simulation, no_delay_anywhere_is_no_standstill)
 {
-    struct sim_result result = harness_run(
+    struct sim_run_result result = harness_run(
         RUN("1s", ", 'network': {'delay': '0us'}, 'disk': {'write': '0us',"
                   " 'fsync': '0us'}, 'workload': {'rate': 'max', 'delay':"
                   " '0us', 'start': '800ms', 'stop': '805ms'},"
@@ -541,7 +543,7 @@ Test(simulation, unmet_expectations_are_named)
          ""},
     };
     for (size_t i = 0; i < sizeof list / sizeof list[0]; i++) {
-        struct sim_result result = harness_run(list[i].text, 1, NULL);
+        struct sim_run_result result = harness_run(list[i].text, 1, NULL);
         bool met = list[i].pointer[0] == '\0';
         cr_expect_eq(result.verdict,
                      met ? SIM_VERDICT_AS_EXPECTED : SIM_VERDICT_UNEXPECTED,
@@ -557,7 +559,7 @@ Test(simulation, unmet_expectations_are_named)
 Test(simulation, counters_agree_with_each_other)
 {
     for (uint64_t seed = 1; seed <= 10; seed++) {
-        struct sim_result result = harness_run(BUSY, seed, NULL);
+        struct sim_run_result result = harness_run(BUSY, seed, NULL);
         uint64_t settled = result.messages_delivered + result.messages_dropped;
         uint64_t made = result.messages_sent + result.messages_duplicated;
         cr_expect_leq(settled, made);
@@ -577,7 +579,7 @@ Test(simulation, counters_agree_with_each_other)
 /* The script's proposals are proposals. */
 Test(simulation, scripted_proposals_count)
 {
-    struct sim_result result = harness_run(
+    struct sim_run_result result = harness_run(
         RUN("2s", ", 'workload': {'clients': 0}, 'faults': ["
                   "{'at': '1s', 'propose': {'to': 'leader', 'key': 'a',"
                   " 'value': 'b'}}, {'at': '1s', 'propose': {'to':"
@@ -603,7 +605,7 @@ Test(simulation, scripted_proposals_count)
 Test(simulation, members_snapshots_and_reads_are_counted)
 {
     for (uint64_t seed = 1; seed <= 5; seed++) {
-        struct sim_result result = harness_run(EVERYTHING, seed, NULL);
+        struct sim_run_result result = harness_run(EVERYTHING, seed, NULL);
         cr_assert_eq(result.verdict, SIM_VERDICT_AS_EXPECTED, "%s %s",
                      result.violation.text, result.unmet[0].text);
         cr_expect_gt(result.snapshots, 5);
@@ -641,10 +643,10 @@ Test(simulation, with_all_features_it_is_the_same_run_in_slices_and_unobserved)
         const struct harness_options slices = {.slice = 7};
         const struct harness_options unchecked = {.no_checks = true};
         const struct harness_options traced = {.trace = &text};
-        struct sim_result plain = harness_run(EVERYTHING, seed, NULL);
-        struct sim_result sliced = harness_run(EVERYTHING, seed, &slices);
-        struct sim_result bare = harness_run(EVERYTHING, seed, &unchecked);
-        struct sim_result told = harness_run(EVERYTHING, seed, &traced);
+        struct sim_run_result plain = harness_run(EVERYTHING, seed, NULL);
+        struct sim_run_result sliced = harness_run(EVERYTHING, seed, &slices);
+        struct sim_run_result bare = harness_run(EVERYTHING, seed, &unchecked);
+        struct sim_run_result told = harness_run(EVERYTHING, seed, &traced);
         cr_expect_eq(sliced.hash, plain.hash);
         cr_expect_eq(bare.hash, plain.hash);
         cr_expect_eq(told.hash, plain.hash);
@@ -717,7 +719,7 @@ Test(simulation, progress_means_the_members)
                  " [{'from': 'all', 'to': [4], 'delay': '1h'}]},"
                  " 'expect': {'progress_within': '2s'}}",
                  cases[i].members, cases[i].faults);
-        struct sim_result result = harness_run(text, 1, NULL);
+        struct sim_run_result result = harness_run(text, 1, NULL);
         cr_expect_eq(result.violated, cases[i].violated, "case %zu: %s", i,
                      result.violation.text);
         if (result.violated) {

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/scenario/keys.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 
 typedef void visitor(const struct sim_key *key, const char *path);
 

@@ -6,7 +6,7 @@
 
 #include "sim/base/text.h"
 #include "sim/scenario/keys.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 
 #define MAX_NAMES 512u
 #define COUNT(array) (sizeof(array) / sizeof *(array))

@@ -6,8 +6,8 @@
 
 #include "sim/base/text.h"
 #include "sim/scenario/keys.h"
+#include "sim/scenario/parsed.h"
 #include "sim/scenario/ranges.h"
-#include "sim/scenario/scenario.h"
 
 /* Returns all messages about the text, to be freed. */
 static char *problems_of(const char *text)

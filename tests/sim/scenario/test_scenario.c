@@ -3,7 +3,7 @@
  * tests/docs/check_schema.py holds the JSON Schema to the same files. */
 #include "sim/base/memory.h"
 #include "sim/random/prng.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 
 #include <criterion/criterion.h>
 #include <dirent.h>

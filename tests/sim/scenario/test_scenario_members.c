@@ -1,6 +1,6 @@
 /* What the loader makes of members, snapshots, reads, and the actions that
  * change them. */
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 
 #include <criterion/criterion.h>
 #include <stdio.h>

@@ -1,5 +1,5 @@
 /* What the loader makes of actions, events and choices. */
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 
 #include <criterion/criterion.h>
 #include <stdio.h>

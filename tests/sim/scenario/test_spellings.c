@@ -7,7 +7,7 @@
 #include "sim/base/text.h"
 #include "sim/scenario/expand.h"
 #include "sim/scenario/keys.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "sim/scenario/spellings.h"
 
 static const char guess[] = "{\"servers\": 5, \"drop\": 0.25}";

@@ -9,8 +9,8 @@
 
 #include "sim/base/json.h"
 #include "sim/scenario/keys.h"
+#include "sim/scenario/parsed.h"
 #include "sim/scenario/reader.h"
-#include "sim/scenario/scenario.h"
 #include "tests/support/sim_harness.h"
 
 /* A numeric key is covered if it has MIN_VALUES distinct values, and the

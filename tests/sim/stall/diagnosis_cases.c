@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "sim/explain/why.h"
-#include "sim/scenario/scenario.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
+#include "sim/scenario/parsed.h"
 #include "tests/support/effort.h"
 #include "tests/support/sim_harness.h"
 
@@ -16,14 +16,15 @@ static struct sim_simulation *run_type(const struct sim_scenario *scenario,
                                        const struct sim_node_type *type,
                                        uint64_t seed, bool recorded)
 {
-    struct sim_options options = {
+    struct sim_run_options options = {
         .seed = seed,
         .node_type = type != NULL ? type : &sim_raft_node_type,
         .checks = true,
         .explain = recorded,
         .max_steps = 5000000,
     };
-    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
+    struct sim_simulation *simulation =
+        sim_simulation_new_run(scenario, &options);
     while (sim_simulation_advance(simulation, UINT64_MAX) ==
            SIM_VERDICT_RUNNING) {
     }

@@ -11,8 +11,8 @@
 #include "sim/record/queries.h"
 #include "sim/record/timeline.h"
 #include "sim/run/internal.h"
-#include "sim/scenario/scenario.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
+#include "sim/scenario/parsed.h"
 #include "sim/stall/stall.h"
 #include "tests/sim/stall/diagnosis_cases.h"
 #include "tests/support/effort.h"
@@ -149,12 +149,13 @@ Test(stall, diagnoses_hold_under_random_faults)
         struct sim_scenario *scenario = harness_parse(random_faults, seed);
         struct sim_simulation *plain = run_to_end(scenario, seed, false);
         struct sim_simulation *recorded = run_to_end(scenario, seed, true);
-        const struct sim_result *result = sim_simulation_result(plain);
+        const struct sim_run_result *result = sim_simulation_run_result(plain);
         for (uint32_t i = 0; i < result->n_unmet; i++) {
             const struct sim_symptom symptom =
                 sim_simulation_symptom(recorded, i);
-            cr_assert_str_eq(result->unmet[i].text,
-                             sim_simulation_result(recorded)->unmet[i].text);
+            cr_assert_str_eq(
+                result->unmet[i].text,
+                sim_simulation_run_result(recorded)->unmet[i].text);
             claims += check_report(recorded, i, seed);
             const struct sim_wait *wait = symptom.wait;
             if (wait == NULL) {
@@ -201,7 +202,7 @@ Test(stall, a_wait_that_outlasts_its_window_is_reported_as_a_whole)
                  " 'expect': {'during': [{'from': '2s', 'until': '3900ms', "
                  "'answered_within': '1s'}]}}",
                  cases[i].fault);
-        struct sim_result result = harness_run(scenario, 1, NULL);
+        struct sim_run_result result = harness_run(scenario, 1, NULL);
         sim_wait_describe(&result.longest_wait, wait);
         cr_expect_not_null(strstr(wait, cases[i].words), "%s", wait);
         cr_expect_not_null(strstr(result.unmet[0].text, wait), "%s",
@@ -211,7 +212,7 @@ Test(stall, a_wait_that_outlasts_its_window_is_reported_as_a_whole)
 
 Test(stall, time_without_a_leader_is_of_the_whole_wait_however_many_faults)
 {
-    struct sim_result result = harness_run(
+    struct sim_run_result result = harness_run(
         "{'description': 'd', 'duration': '3s', 'network': {'drop': '100%'},"
         " 'nemeses': [{'every': '3ms', 'for': '1ms', 'pause': 'a node'}],"
         " 'expect': {'progress_within': 'never'}}",
@@ -229,16 +230,17 @@ static void describe_first_obstacle(const char *text,
                                     char words[SIM_OBSTACLE_SIZE])
 {
     struct sim_scenario *scenario = harness_parse(text, seed);
-    struct sim_options options = {.seed = seed,
-                                  .node_type = type,
-                                  .checks = true,
-                                  .explain = true,
-                                  .max_steps = 100000};
-    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
+    struct sim_run_options options = {.seed = seed,
+                                      .node_type = type,
+                                      .checks = true,
+                                      .explain = true,
+                                      .max_steps = 100000};
+    struct sim_simulation *simulation =
+        sim_simulation_new_run(scenario, &options);
     while (sim_simulation_advance(simulation, UINT64_MAX) ==
            SIM_VERDICT_RUNNING) {
     }
-    cr_assert_gt(sim_simulation_result(simulation)->n_unmet, 0);
+    cr_assert_gt(sim_simulation_run_result(simulation)->n_unmet, 0);
     sim_simulation_tell_obstacle(simulation, 0, words);
     sim_simulation_free(simulation);
     sim_scenario_free(scenario);

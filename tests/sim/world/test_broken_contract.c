@@ -145,7 +145,7 @@ Test(broken_contract, each_breach_is_named)
     for (size_t i = 0; i < N_BREACHES; i++) {
         const struct sim_node_type *type = &breaches[i].type->base;
         for (uint64_t seed = 1; seed <= N_SEEDS; seed++) {
-            struct sim_result result =
+            struct sim_run_result result =
                 broken_run(breaches[i].body, "none", type, seed);
             cr_assert_eq(result.verdict, SIM_VERDICT_CONTRACT,
                          "%s, seed %" PRIu64 ": verdict %d, %s", type->name,
@@ -163,7 +163,7 @@ Test(broken_contract, a_correct_node_keeps_it_in_the_same_runs)
 {
     for (size_t i = 0; i < N_BREACHES; i++) {
         for (uint64_t seed = 1; seed <= N_SEEDS; seed++) {
-            struct sim_result result =
+            struct sim_run_result result =
                 broken_run(breaches[i].body, "none", &sim_raft_node_type, seed);
             cr_assert_eq(result.verdict, SIM_VERDICT_AS_EXPECTED,
                          "%s, seed %" PRIu64 ": %d %s %s %s",
@@ -183,7 +183,7 @@ Test(broken_contract, lost_reads_are_an_unmet_expectation)
 {
     for (uint64_t seed = 1; seed <= N_SEEDS; seed++) {
         struct harness_options options = {.type = &broken_loses_reads.base};
-        struct sim_result result = harness_run(
+        struct sim_run_result result = harness_run(
             "{'description': 'For a test.', 'nodes': 3, 'duration': '2s',"
             " 'workload': {'operations': {'set': 1, 'read': 1}},"
             " 'expect': {'reads_at_least': 1, 'progress_within': 'never'}}",

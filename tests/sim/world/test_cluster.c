@@ -723,7 +723,7 @@ Test(cluster, a_breach_of_the_contract_ends_the_run)
                  " {'max_inflight_messages': %d},"
                  " 'expect': {'progress_within': '1ms'}}",
                  breach);
-        struct sim_result result = harness_run(text, 1, &options);
+        struct sim_run_result result = harness_run(text, 1, &options);
         if (breach == BREACH_NONE) {
             cr_expect_eq(result.verdict, SIM_VERDICT_AS_EXPECTED);
             continue;

@@ -344,7 +344,7 @@ Test(cluster_disks, progress_waits_for_nobody_who_is_gone)
 {
     struct harness_options options = {.type = NULL};
     for (uint64_t seed = 1; seed <= 10; seed++) {
-        struct sim_result result = harness_run(
+        struct sim_run_result result = harness_run(
             "{'description': 'x', 'nodes': 5, 'duration': '5s', 'faults': ["
             "{'at': '1s', 'corrupt': [1, 2]},"
             "{'at': '1500ms', 'crash': 'all', 'for': '100ms'}],"
@@ -362,7 +362,7 @@ Test(cluster_disks, progress_waits_for_nobody_who_is_gone)
 /* Nor does who was removed, with a log in which they still vote. */
 Test(cluster_disks, progress_is_awaited_whatever_a_former_member_remembers)
 {
-    struct sim_result result = harness_run(
+    struct sim_run_result result = harness_run(
         "{'description': 'x', 'nodes': 6, 'duration': '6s', 'members': [1, 2, "
         "3,"
         " {'node': 4, 'as': 'learner'}, {'node': 5, 'as': 'learner'},"
@@ -385,7 +385,7 @@ Test(cluster_disks, no_progress_is_expected_without_a_majority)
 {
     struct harness_options options = {.type = NULL};
     for (uint64_t seed = 1; seed <= 10; seed++) {
-        struct sim_result result = harness_run(
+        struct sim_run_result result = harness_run(
             "{'description': 'x', 'nodes': 5, 'duration': '5s', 'faults': ["
             "{'at': '1s', 'corrupt': [1, 2, 3], 'beyond': true},"
             "{'at': '1500ms', 'crash': 'all', 'for': '100ms'}],"

@@ -121,7 +121,7 @@ static void no_harm(struct sim_output *output)
     (void)output;
 }
 
-static struct sim_result run_with(const struct sim_node_type *type)
+static struct sim_run_result run_with(const struct sim_node_type *type)
 {
     return harness_run("{'description': 'x', 'duration': '2s'}", 1,
                        &(struct harness_options){.type = type});
@@ -129,7 +129,7 @@ static struct sim_result run_with(const struct sim_node_type *type)
 
 static void expect_breach(const struct sim_node_type *type, const char *text)
 {
-    struct sim_result result = run_with(type);
+    struct sim_run_result result = run_with(type);
     cr_expect_eq(result.verdict, SIM_VERDICT_CONTRACT, "%s", text);
     cr_expect_not_null(strstr(result.contract, text), "%s, not %s",
                        result.contract, text);

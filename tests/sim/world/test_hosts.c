@@ -7,7 +7,7 @@
 
 #include "sim/faults/injector.h"
 #include "sim/model/log_tree.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "sim/world/cluster.h"
 #include "sim/world/disk.h"
 #include "tests/support/sim_harness.h"
@@ -151,7 +151,7 @@ Test(hosts, all_others_can_be_cut_off_from_a_drawn_node)
  * that. */
 Test(hosts, a_nemesis_from_all_to_a_drawn_node_still_does_nothing)
 {
-    struct sim_result result = harness_run(
+    struct sim_run_result result = harness_run(
         "{'description': 'x', 'duration': '3s', 'nemeses': [{'every': '100ms',"
         " 'for': '50ms', 'cut': {'from': 'all', 'to': 'a node'}}]}",
         1, NULL);
@@ -359,7 +359,7 @@ Test(hosts, a_violation_names_the_disk_that_broke_its_promise)
     static const char text[] =
         "{'description': 'x', 'duration': '3s', 'faults': [{'at': '1s',"
         " 'crash': 'all', 'lost_writes': '500ms', 'for': '100ms'}]}";
-    struct sim_result result = harness_run(text, 1, NULL);
+    struct sim_run_result result = harness_run(text, 1, NULL);
     cr_assert_eq(result.verdict, SIM_VERDICT_UNEXPECTED);
     cr_expect_eq(result.violation.property, SIM_LEADER_COMPLETENESS);
     cr_expect(strstr(result.violation.text,
@@ -371,7 +371,7 @@ Test(hosts, a_violation_names_the_disk_that_broke_its_promise)
 /* Losing writes is not itself a violation. Only its effects can be one. */
 Test(hosts, a_loss_alone_violates_nothing)
 {
-    struct sim_result result = harness_run(
+    struct sim_run_result result = harness_run(
         "{'description': 'x', 'nodes': 3, 'duration': '3s', 'faults': ["
         "{'at': '1s', 'crash': 'a follower', 'lost_writes': 'all', 'for':"
         " '100ms'}], 'expect': {'progress_within': 'never'}}",

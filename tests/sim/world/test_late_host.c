@@ -10,7 +10,7 @@
 
 #include "raft/message.h"
 #include "sim/liveness/majority.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "sim/world/cluster.h"
 #include "sim/world/host.h"
 #include "tests/support/sim_harness.h"
@@ -285,7 +285,7 @@ Test(late_host, no_lateness_makes_a_correct_raft_miss_progress)
                  " 'workload': {'rate': '5/s'},"
                  " 'faults': [{'at': '2s', 'crash': [1, 2], 'for': '1s'}]}",
                  keys[i]);
-        struct sim_result result = harness_run(text, 1, NULL);
+        struct sim_run_result result = harness_run(text, 1, NULL);
         cr_expect_eq(result.verdict, SIM_VERDICT_AS_EXPECTED, "%s: %s", keys[i],
                      result.violation.text);
     }
@@ -293,7 +293,7 @@ Test(late_host, no_lateness_makes_a_correct_raft_miss_progress)
 
 Test(late_host, a_cluster_that_cannot_work_still_misses_progress)
 {
-    struct sim_result result = harness_run(
+    struct sim_run_result result = harness_run(
         "{'description': 'x', 'duration': '1s', 'host': {'timer': '1ms'},"
         " 'network': {'drop': '100%'}}",
         1, NULL);
@@ -321,7 +321,7 @@ Test(late_host, clients_are_owed_service_only_by_hosts_that_are_timely)
 /* Each entry keeps the leader from its heartbeats, so leaders do not stay. */
 Test(late_host, clients_are_not_owed_service_by_busy_state_machines)
 {
-    struct sim_result result = harness_run(
+    struct sim_run_result result = harness_run(
         "{'description': 'x', 'duration': '60s', 'host': {'apply': '1s'}}", 1,
         NULL);
     cr_expect_eq(result.verdict, SIM_VERDICT_AS_EXPECTED, "%s",
@@ -331,7 +331,7 @@ Test(late_host, clients_are_not_owed_service_by_busy_state_machines)
 /* The votes arrive before the host reports the candidate's own as written. */
 Test(late_host, a_candidate_may_wait_for_the_report_of_its_vote)
 {
-    struct sim_result result = harness_run(
+    struct sim_run_result result = harness_run(
         "{'description': 'x', 'duration': '1s', 'host': {'written': '30ms'},"
         " 'expect': {'keeps_rules': true, 'elections_at_least': 1}}",
         1, NULL);
@@ -371,7 +371,7 @@ Test(late_host, a_node_keeps_the_settings_of_its_latest_restart)
  * allow and its later ones do not. */
 Test(late_host, rules_judge_each_incarnation_by_its_own_settings)
 {
-    struct sim_result result = harness_run(
+    struct sim_run_result result = harness_run(
         "{'description': 'x', 'duration': '3s',"
         " 'raft': {'pre_vote': false}, 'faults': ["
         "{'at': '0s', 'expire_timer': 1}, {'at': '1s', 'expire_timer': 3},"
@@ -408,7 +408,7 @@ Test(late_host, large_values_lower_only_the_default_rate)
 /* The second command has two values: the expected one and the new one. */
 Test(late_host, the_largest_values_fit_into_a_command)
 {
-    struct sim_result result = harness_run(
+    struct sim_run_result result = harness_run(
         "{'description': 'x', 'nodes': 1, 'duration': '1s',"
         " 'workload': {'clients': 0, 'value_bytes': '8MB'}, 'faults': ["
         "{'at': '500ms', 'propose': {'to': 1, 'key': 'k', 'client': 1}},"

@@ -11,8 +11,8 @@
 #include "sim/library.h"
 #include "sim/random/recording.h"
 #include "sim/run/records.h"
-#include "sim/scenario/scenario.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
+#include "sim/scenario/parsed.h"
 #include "tests/support/effort.h"
 #include "tests/support/sim_harness.h"
 
@@ -398,7 +398,7 @@ static enum sim_verdict run_seed(uint64_t seed)
     struct sim_trace_sink sink = {.line = ignore_line};
     plan.random_state = seed;
     draw_node();
-    struct sim_options options = {
+    struct sim_run_options options = {
         .seed = seed,
         .node_type = &wrong_type,
         .checks = seed % 11 != 0,
@@ -409,7 +409,8 @@ static enum sim_verdict run_seed(uint64_t seed)
         .max_steps = 5000,
         .reclaim_every = 4};
     struct sim_scenario *scenario = draw_scenario(seed, options.explain);
-    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
+    struct sim_simulation *simulation =
+        sim_simulation_new_run(scenario, &options);
 
     enum sim_verdict verdict = SIM_VERDICT_RUNNING;
     while (verdict == SIM_VERDICT_RUNNING) {

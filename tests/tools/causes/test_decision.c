@@ -139,7 +139,7 @@ static struct run_spec draw_failure(struct world *world)
 static const char *const paths[N_TOPICS] = {"a.json", "b.json"};
 
 static void add_entry(struct world *world, const struct run_spec *spec,
-                      bool is_of_format_1)
+                      bool is_coarse)
 {
     struct baseline *baseline = &world->reference.baseline;
     struct findings one = {0};
@@ -148,7 +148,7 @@ static void add_entry(struct world *world, const struct run_spec *spec,
         baseline_add(baseline, &one.items->identity, "", "", "");
     struct baseline_check *check =
         baseline_add_check(entry, failure_lasting_check(&one.items->id));
-    entry->is_of_format_1 = is_of_format_1;
+    entry->is_coarse = is_coarse;
     for (uint32_t topic = 0; topic < N_TOPICS; topic++) {
         uint64_t hits = below(world, 15);
         baseline_set_runs(&check->runs, test_topics[topic].name, hits);
@@ -168,13 +168,13 @@ static struct world world_new(uint64_t seed)
     world.reference.baseline.path = world.mode == WITH_BASELINE ? "b" : NULL;
     world.reference.examiner.against =
         world.mode == WITH_OTHER_BUILD ? "o" : NULL;
-    bool is_of_format_1 = below(&world, 4) == 0;
+    bool is_coarse = below(&world, 4) == 0;
     for (unsigned i = 0; i < HARMS * PLACES; i++) {
         const struct run_spec spec = {.harm = i / PLACES, .place = i % PLACES};
         world.is_old[spec.harm][spec.place] = below(&world, 10) > 0;
         if (world.mode == WITH_BASELINE &&
             world.is_old[spec.harm][spec.place]) {
-            add_entry(&world, &spec, is_of_format_1);
+            add_entry(&world, &spec, is_coarse);
         }
     }
 

@@ -8,9 +8,9 @@
 #include "sim/base/text.h"
 #include "sim/builtin/raft_node.h"
 #include "sim/faults/asks.h"
-#include "sim/scenario/scenario.h"
+#include "sim/run/simulation.h"
+#include "sim/scenario/parsed.h"
 #include "sim/scenario/spellings.h"
-#include "sim/simulation.h"
 #include "tests/support/effort.h"
 #include "tools/command/compose/compose.h"
 #include "tools/command/compose/covering.h"
@@ -232,15 +232,16 @@ Test(compose, the_focus_strikes_in_most_runs)
     for (uint64_t seed = 1; seed <= 100; seed++) {
         struct composition composition = composition_new(support, seed);
         struct sim_scenario *scenario = scenario_of(support, seed);
-        const struct sim_options options = {.seed = seed,
-                                            .node_type = &sim_raft_node_type,
-                                            .max_steps = SIM_UNLIMITED};
-        struct sim_simulation *run = sim_simulation_new(scenario, &options);
+        const struct sim_run_options options = {.seed = seed,
+                                                .node_type =
+                                                    &sim_raft_node_type,
+                                                .max_steps = SIM_UNLIMITED};
+        struct sim_simulation *run = sim_simulation_new_run(scenario, &options);
         while (sim_simulation_advance(run, 1000) == SIM_VERDICT_RUNNING) {
         }
         n_struck[composition.choice.values[COMPOSE_STAY]] +=
             compose_has_struck(&composition.parts[composition.focus],
-                               sim_simulation_result(run)->struck);
+                               sim_simulation_run_result(run)->struck);
         sim_simulation_free(run);
         sim_scenario_free(scenario);
     }

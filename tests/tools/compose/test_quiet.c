@@ -8,7 +8,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/faults/asks.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "sim/scenario/spellings.h"
 #include "tests/support/effort.h"
 #include "tools/command/compose/compose.h"

@@ -298,10 +298,7 @@ Test(diagnosis, what_the_statement_relied_on)
 #define LOST_VOTE                                                              \
     BLAMES(1, {SIM_STATE_CHANGE_VOTE, 2}), .was_lost = true, .step = 20
 #define VOTES DID("vote", 2, 10)
-#define RESTART                                                                \
-    {                                                                          \
-        20, .items = ACCESSES("read", "data/state", 30)                        \
-    }
+#define RESTART {20, .items = ACCESSES("read", "data/state", 30)}
 
 Test(diagnosis, a_reply_before_the_sync_is_shown_with_the_write)
 {

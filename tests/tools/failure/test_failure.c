@@ -52,58 +52,21 @@ Test(failure, only_upper_bounds_are_shrunk_without_a_control)
     cr_expect_not_null(failure_unshrinkable(&step, true));
 }
 
-/* Returns a crash as read from a file, with this signature and message. */
-static struct failure saved_crash(const char *name, const char *how)
+Test(failure, a_name_waives_only_its_own_checks)
 {
-    struct failure failure;
-    failure_read(&failure, "contract",
-                 sim_phrase("contract.program_crashed: %s", name).text, "", "");
-    failure_read_old_message(&failure,
-                             sim_phrase("node 1: the program %s", how).text);
-    return failure;
-}
-
-Test(failure, a_crash_that_was_named_after_a_log_line_matches_the_real_one)
-{
-    struct failure mirror = saved_crash(
-        "using the mirror", "ended with exit code 1: using the mirror");
-    struct failure key =
-        saved_crash("KeyError", "ended with exit code 1: KeyError");
-    struct failure bad = saved_crash("bad index", "crashed: bad index 7");
-    struct failure unnamed;
-    failure_read(&unnamed, "contract", "contract.step_refused_input", "", "");
-    failure_read_old_message(&unnamed, "");
-    cr_expect(failure_equal(&mirror, &key));
-    cr_expect(failure_equal(&unnamed, &mirror));
-    cr_expect(failure_equal(&key, &unnamed));
-    cr_expect_not(failure_equal(&key, &bad));
-}
-
-Test(failure, an_old_name_matches_and_waives_what_it_stood_for)
-{
-    struct failure old;
     struct failure term;
     struct failure ended;
-    struct failure other;
     struct strvec names = {0};
-    failure_read_identifier(&old, "contract", "contract.step_refused_input",
-                            "");
     failure_read_identifier(&term, "snapshot_of_committed",
                             "snapshot_of_committed.snapshot_has_wrong_term",
                             "");
     failure_read_identifier(&ended, "contract", "node.ended", "");
-    failure_read_identifier(&other, "snapshot_of_committed",
-                            "snapshot_of_committed.snapshot_went_back", "");
-    cr_expect_str_eq(ended.check, "node.ended");
-    cr_expect_not(failure_equal(&old, &term), "today's checks differ");
-    cr_expect_not(failure_equal(&ended, &old));
-    failure_read_old_message(&old, "");
-    cr_expect(failure_equal(&old, &term));
-    cr_expect(failure_equal(&ended, &old));
-    cr_expect_not(failure_equal(&old, &other));
-    cr_expect_not(failure_equal(&ended, &term));
+    strvec_add(&names, "contract.step_refused_input");
+    cr_expect_not(failure_is_allowed(&ended, &names));
+    cr_expect_not(failure_is_allowed(&term, &names));
+
     strvec_add(&names, "contract");
-    cr_expect(failure_is_allowed(&term, &names));
-    cr_expect_not(failure_is_allowed(&other, &names));
+    cr_expect(failure_is_allowed(&ended, &names));
+    cr_expect_not(failure_is_allowed(&term, &names));
     strvec_free(&names);
 }

@@ -102,8 +102,9 @@ Test(child, is_reaped_with_its_descendants)
     cr_assert(child_start(&child, &(struct child_options){.work = &work,
                                                           .out = CHILD_PIPE,
                                                           .own_group = true}));
-    for (size_t size = 0; size < sizeof pids && !child_wait(&child, 1000);) {
-        size += child_read(&child.out, (char *)pids + size, sizeof pids - size);
+    const size_t wanted = sizeof pids;
+    for (size_t size = 0; size < wanted && !child_wait(&child, 1000);) {
+        size += child_read(&child.out, (char *)pids + size, wanted - size);
     }
     child_finish(&child, CHILD_STOPPED);
     for (size_t i = 0; i < sizeof pids / sizeof *pids; i++) {

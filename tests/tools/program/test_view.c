@@ -63,7 +63,7 @@ static void expect_view(const char *const *texts)
     }
     view_log(&view, log);
     sim_text_add(&got, "%c %" PRIu64 " %" PRIu32, "FPCL"[node->role],
-                 node -> hard_state.term, node->hard_state.vote);
+                 node->hard_state.term, node->hard_state.vote);
     if (log[0] != '\0') {
         sim_text_add(&got, " %s %" PRIu64, log, node->commit);
     }

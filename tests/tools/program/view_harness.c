@@ -9,6 +9,7 @@
 #include "sim/base/json_write.h"
 #include "sim/base/memory.h"
 #include "sim/configuration.h"
+#include "sim/node.h"
 
 static uint64_t term_of(char letter)
 {

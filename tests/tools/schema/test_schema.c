@@ -8,10 +8,10 @@
 
 #include "sim/base/text.h"
 #include "sim/random/prng.h"
+#include "sim/run/simulation.h"
 #include "sim/scenario/keys.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "sim/scenario/units.h"
-#include "sim/simulation.h"
 #include "tests/support/effort.h"
 #include "tests/support/sim_harness.h"
 #include "tools/command/cli/json_tree.h"
@@ -51,11 +51,12 @@ Test(schema, each_reference_has_a_definition_and_each_definition_is_used)
 static uint64_t hash_of(const char *text)
 {
     struct sim_scenario *scenario = harness_parse_text(text, 1);
-    const struct sim_options options = {
+    const struct sim_run_options options = {
         .seed = 1, .node_type = &sim_raft_node_type, .max_steps = 200};
-    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
+    struct sim_simulation *simulation =
+        sim_simulation_new_run(scenario, &options);
     sim_simulation_advance(simulation, UINT64_MAX);
-    uint64_t hash = sim_simulation_result(simulation)->hash;
+    uint64_t hash = sim_simulation_run_result(simulation)->hash;
     sim_simulation_free(simulation);
     sim_scenario_free(scenario);
     return hash;

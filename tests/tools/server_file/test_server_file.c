@@ -1,8 +1,10 @@
 /* Tests the reader of a server's file: the JSON settings that say how raftsim
  * runs a native server. */
 #include <criterion/criterion.h>
+#include <stdio.h>
 #include <string.h>
 
+#include "sim/scenario/scenario.h"
 #include "tools/server_file/server_file.h"
 
 /* The beginning of each file, with two required keys. */
@@ -59,13 +61,17 @@ Test(server_file, nested_keys_reach_their_fields)
     cr_assert_not(file.client.calls[SIM_SERVER_APPEND].is_given);
 }
 
-/* These bytes are not valid JSON, but are accepted for compatibility. */
-Test(server_file, strings_keep_control_characters_and_latin_1)
+Test(server_file, what_is_not_json_is_refused_with_its_place)
 {
-    read_file(REQUIRED "\"command\": \"a \\\"\tb\\u0020\\\\\n\", \"state\": "
-                       "true, \"files\": {\"\xe4\": \"\xf6 \\\\u0020\r\"}}");
-    cr_assert_str_eq(file.command, "a \"\tb \\\n");
-    cr_assert_str_eq(file.files.items[0].name, "\xe4");
-    cr_assert_str_eq(file.files.items[0].text, "\xf6 \\u0020\r");
-    cr_assert_eq(file.files.n_items, 1);
+    static const char *const commands[] = {"\"a\tb\"", "\"\xe4\""};
+    for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
+        char text[256];
+        struct sim_scenario_problems problems;
+        snprintf(text, sizeof text, REQUIRED "\n\"command\": %s}", commands[i]);
+        cr_assert_not(
+            sim_server_file_read(text, strlen(text), NULL, &problems));
+        cr_expect_eq(problems.items[0].line, 2, "%s",
+                     problems.items[0].message);
+        sim_scenario_problems_free(&problems);
+    }
 }

@@ -14,9 +14,9 @@ void expect_tree(const cJSON *tree, const char *json);
 
 /* Runs a valid scenario with the Raft `type` for at most `max_steps` simulation
  * steps, and returns its result. */
-struct sim_result run_tree(const cJSON *scenario, uint64_t seed,
-                           const struct sim_node_type *type,
-                           uint64_t max_steps);
+struct sim_run_result run_tree(const cJSON *scenario, uint64_t seed,
+                               const struct sim_node_type *type,
+                               uint64_t max_steps);
 
 /* Returns a shrinker for a scenario that fails with this seed and the Raft
  * `type`. It makes its runs in this process. Free it with shrink_free(). */

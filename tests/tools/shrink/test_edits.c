@@ -7,6 +7,7 @@
 #include "sim/random/prng.h"
 #include "sim/scenario/expand.h"
 #include "tests/support/effort.h"
+#include "tests/support/phrases.h"
 #include "tests/support/sim_harness.h"
 #include "tests/tools/shrink/shrink_harness.h"
 #include "tools/command/failure/failure.h"
@@ -86,8 +87,8 @@ Test(edits, only_the_expectation_that_failed_stays)
     expect_tree(get(shrink.best.scenario, "expect"),
                 "{'progress_within': '9s', 'during': ["
                 " {'from': '0us', 'until': '1s', 'terms_at_most': 0}]}");
-    cr_expect_str_eq(failure_pointer(&shrink.oracle.wanted.unmet[0]).text,
-                     "/expect/during/0/terms_at_most");
+    expect_phrase(failure_pointer(&shrink.oracle.wanted.unmet[0]),
+                  "/expect/during/0/terms_at_most");
     shrink_free(&shrink);
     cJSON_Delete(scenario);
 }

@@ -20,8 +20,8 @@ static void shrink_and_check(struct shrink *shrink)
     cr_assert(shrink_run(shrink, NULL, 0));
     shrink_describe(shrink, "input.json", 1, "builtin");
     uint64_t seed = result->form == SHRINK_ANY_SEED ? 4711 : result->run.seed;
-    struct sim_result run = run_tree(result->scenario, seed,
-                                     shrink->oracle.node_type, SIM_UNLIMITED);
+    struct sim_run_result run = run_tree(
+        result->scenario, seed, shrink->oracle.node_type, SIM_UNLIMITED);
     struct failure failure;
     failure_of(&failure, &run, false);
     cr_expect(failure_equal(&failure, &shrink->oracle.wanted));
@@ -133,7 +133,7 @@ static enum control_result run_correct_raft(const struct shrink *self,
 {
     (void)self;
     for (uint64_t seed = first; seed <= last; seed++) {
-        struct sim_result result =
+        struct sim_run_result result =
             run_tree(scenario, seed, &sim_raft_node_type, SIM_UNLIMITED);
         if (failure_type_of(&result) != FAILURE_NONE) {
             return CONTROL_FAILS;

@@ -6,7 +6,9 @@
 #include "sim/base/memory.h"
 #include "sim/faults/asks.h"
 #include "tools/command/cli/folder.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/jobs/shards.h"
+#include "tools/command/verdict/verdict.h"
 
 struct test_target target_with(uint32_t features)
 {

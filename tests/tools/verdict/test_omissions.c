@@ -1,5 +1,6 @@
 /* Tests which scenarios `raftsim test` plans for a Raft, and the reasons that
  * it gives for omitting the others. */
+#include <cjson/cJSON.h>
 #include <criterion/criterion.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -7,8 +8,9 @@
 #include "sim/faults/asks.h"
 #include "tests/tools/verdict/plans.h"
 #include "tools/command/causes/baseline.h"
-#include "tools/command/causes/format_1.h"
+#include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/strvec.h"
+#include "tools/command/failure/migrate.h"
 #include "tools/command/subcommands/test/screen.h"
 #include "tools/command/verdict/reasons.h"
 #include "tools/command/verdict/verdict.h"
@@ -230,7 +232,12 @@ Test(omissions, scripts_stand_in_for_quiet_runs_that_are_newer_than_a_baseline)
     expect_omission("absent-for-every-leader", OMITTED_FOR_COMPOSED);
 
     struct baseline baseline = {.n_entries = 1};
-    format_1_add_scenarios(&baseline.scenarios);
+    cJSON *file = cJSON_CreateObject();
+    migrate_baseline(file, 1);
+    JSON_FOR_EACH (name, json_member(file, "scenarios")) {
+        strvec_add(&baseline.scenarios, "%s", name->valuestring);
+    }
+    cJSON_Delete(file);
     target.baseline = &baseline;
     make_plan(target, NULL);
     strvec_free(&baseline.scenarios);

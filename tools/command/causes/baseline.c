@@ -11,7 +11,6 @@
 #include "sim/base/text.h"
 #include "sim/check/checks.h"
 #include "sim/check/survivable.h"
-#include "tools/command/causes/format_1.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/statistics/rates.h"
 
@@ -36,8 +35,7 @@ bool baseline_predates(const struct baseline *baseline, const char *scenario)
 
 bool baseline_predates_rule(const struct baseline *baseline, const char *name)
 {
-    return (baseline->version < 3 && name[0] == '/') ||
-           format_1_predates_rule(baseline, name);
+    return baseline->lacks_misses && name[0] == '/';
 }
 
 const struct baseline_check *
@@ -61,6 +59,80 @@ bool baseline_check_ends_runs(const struct baseline_entry *entry,
            sim_survivable_mask(sim_check_named(check->name)) == 0;
 }
 
+/* --- coarse entries ------------------------------------------------------- */
+
+static bool has_same_part(const struct identity *a, const struct identity *b,
+                          enum identity_part part)
+{
+    return strcmp(a->parts[part], b->parts[part]) == 0;
+}
+
+static bool is_hang(const struct identity *identity)
+{
+    return strcmp(identity->parts[IDENTITY_CRASH], IDENTITY_HANG) == 0;
+}
+
+/* Compares the parts that a coarse entry has, except for the function. Its
+ * statement may be cut. */
+static bool is_coarsely_alike(const struct identity *known,
+                              const struct identity *own)
+{
+    if (is_hang(own)) {
+        return is_hang(known);
+    }
+    return has_same_part(known, own, IDENTITY_CRASH) &&
+           has_same_part(known, own, IDENTITY_RULE) &&
+           has_same_part(known, own, IDENTITY_STALL) &&
+           has_same_part(known, own, IDENTITY_CHECK) &&
+           has_same_part(known, own, IDENTITY_EXCHANGE) &&
+           strstr(own->parts[IDENTITY_STATEMENT],
+                  known->parts[IDENTITY_STATEMENT]) != nullptr;
+}
+
+static bool names_coarsely(const struct identity *known,
+                           const struct finding *finding)
+{
+    const struct identity *own = &finding->identity;
+    bool has_no_place = is_hang(own) || failure_is_hung_program(&finding->id);
+    return is_coarsely_alike(known, own) &&
+           (has_no_place || has_same_part(known, own, IDENTITY_FUNCTION));
+}
+
+/* A coarse entry stands for every harm of its cause, unless it has none. */
+static bool accepts_any_check(const struct baseline_entry *entry)
+{
+    for (size_t i = 0; entry->is_coarse && i < entry->n_checks; i++) {
+        if (baseline_check_ends_runs(entry, &entry->checks[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool baseline_check_has_runs(const struct baseline_check *check)
+{
+    for (size_t i = 0; i < check->runs.count; i++) {
+        if (check->runs.items[i].runs > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool baseline_lacks_later_breaches(const struct baseline *baseline)
+{
+    for (size_t i = 0; i < baseline->n_entries; i++) {
+        const struct baseline_entry *entry = &baseline->entries[i];
+        for (size_t k = 0; entry->is_coarse && k < entry->n_checks; k++) {
+            if (baseline_check_has_runs(&entry->checks[k]) &&
+                !baseline_check_ends_runs(entry, &entry->checks[k])) {
+                return true;
+            }
+        }
+    }
+    return baseline->is_outdated;
+}
+
 /* --- a single finding ----------------------------------------------------- */
 
 bool baseline_covers(const struct baseline_entry *entry,
@@ -69,8 +141,8 @@ bool baseline_covers(const struct baseline_entry *entry,
     if (identity_compare(&entry->identity, &finding->former_identity) == 0) {
         return true;
     }
-    return entry->is_of_format_1
-               ? format_1_names(entry, finding)
+    return entry->is_coarse
+               ? names_coarsely(&entry->identity, finding)
                : identity_compare(&entry->identity, &finding->identity) == 0;
 }
 
@@ -82,11 +154,8 @@ struct identity baseline_former_identity(const struct baseline *baseline,
     }
     for (size_t i = 0; i < baseline->n_entries; i++) {
         const struct baseline_entry *entry = &baseline->entries[i];
-        bool has_shown = entry->is_of_format_1
-                             ? format_1_has_shown(entry, finding)
-                             : identity_compare(&entry->present_identity,
-                                                &finding->identity) == 0;
-        if (has_shown) {
+        if (identity_compare(&entry->present_identity, &finding->identity) ==
+            0) {
             return entry->identity;
         }
     }
@@ -126,7 +195,7 @@ static const struct baseline_entry *entry_of(const struct baseline *baseline,
             (baseline_covers(entry, finding) &&
              (finding->result == TEST_DEVIATES ||
               baseline_find_check(entry, finding) != NULL ||
-              format_1_has_any_check(entry)))) {
+              accepts_any_check(entry)))) {
             return entry;
         }
     }
@@ -145,12 +214,7 @@ enum finding_standing baseline_standing(const struct baseline *baseline,
             return STANDING_NEW_HARM;
         }
     }
-    for (size_t i = 0; i < baseline->n_entries; i++) {
-        if (format_1_may_mean(&baseline->entries[i], finding)) {
-            return STANDING_UNCONFIRMED;
-        }
-    }
-    return STANDING_NEW;
+    return baseline->is_outdated ? STANDING_UNCONFIRMED : STANDING_NEW;
 }
 
 /* --- rates ---------------------------------------------------------------- */
@@ -198,12 +262,14 @@ static struct rates_stratum *count_finished(const struct baseline *baseline,
     return strata;
 }
 
+/* A coarse entry has counted a rule under the first of its functions. */
 static bool shares_rate(const struct baseline_entry *entry,
                         const struct finding *finding)
 {
     return !finding->is_by_name &&
            (baseline_covers(entry, finding) || has_part(entry, finding) ||
-            format_1_shares_rate(entry, finding));
+            (entry->is_coarse &&
+             is_coarsely_alike(&entry->identity, &finding->identity)));
 }
 
 static void add_old_hits(struct rates_stratum *strata,
@@ -241,8 +307,8 @@ enum finding_standing baseline_judge_rate(const struct baseline *baseline,
 {
     const struct baseline_entry *entry = entry_of(baseline, finding);
     assert(entry != NULL);
-    /* Its release has not counted the runs that only broke a rule. */
-    if (entry->is_of_format_1 && finding->result == TEST_DEVIATES &&
+    /* A coarse entry has not counted the runs that only broke a rule. */
+    if (entry->is_coarse && finding->result == TEST_DEVIATES &&
         baseline_find_check(entry, finding) == NULL) {
         return STANDING_KNOWN;
     }
@@ -347,8 +413,8 @@ void baseline_remark(const struct baseline *baseline, struct findings *findings,
                 NULL) { /* It was just updated. */
                 finding->former_identity = (struct identity){0};
             }
-            findings->relies_on_format_1 |=
-                finding->may_be_old && entry->is_of_format_1 &&
+            findings->relies_on_coarse_entry |=
+                finding->may_be_old && entry->is_coarse &&
                 entry_of(baseline, finding) == entry;
             if (shares_rate(entry, finding) ||
                 identity_is_alike(&entry->identity, &finding->identity)) {

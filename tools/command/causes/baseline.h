@@ -29,7 +29,9 @@ struct baseline_entry {
     struct baseline_check *checks;
     size_t n_checks, checks_capacity;
     struct stored_run run;
-    bool is_of_format_1; /* See format_1.h. */
+    /* Its identity has no way, input or callers, so it may name several causes.
+     * The file calls that "format_1". */
+    bool is_coarse;
     /* What its own run has shown in this build, if that has repeated. It is not
      * in the file. */
     struct identity present_identity;
@@ -39,8 +41,11 @@ struct baseline {
     const char *path; /* The value of --baseline, or NULL without one. */
     bool updates;     /* Whether --update-baseline was given. */
 
-    uint64_t version;          /* Of the file's format; 0 without a file. */
-    char *schema;              /* The user's "$schema", or NULL. */
+    /* Its entries may blame other steps than today's diagnosis does. So a
+     * failure that none of them names may still be old. */
+    bool is_outdated;
+    bool lacks_misses; /* `broken_rules` cannot have missed expectations. */
+    char *schema;      /* The user's "$schema", or NULL. */
     struct baseline_runs runs; /* All runs of each topic's last update. */
     struct strvec broken_rules;
     /* Those of `broken_rules` that any run may break, in any place, because a
@@ -67,7 +72,7 @@ bool baseline_load(struct baseline *baseline, const char *command,
 /* Sorts and writes it. Returns false after printing why not. */
 bool baseline_write(struct baseline *baseline);
 
-/* Returns the entry with this identity, but none of format 1; or NULL. */
+/* Returns the entry with this identity, but no coarse one; or NULL. */
 struct baseline_entry *baseline_find(const struct baseline *baseline,
                                      const struct identity *identity);
 
@@ -119,6 +124,12 @@ baseline_find_check(const struct baseline_entry *entry,
  * expectation or a risk. */
 bool baseline_check_ends_runs(const struct baseline_entry *entry,
                               const struct baseline_check *check);
+
+bool baseline_check_has_runs(const struct baseline_check *check);
+
+/* Returns whether some of its runs were counted only under the first breach of
+ * each check, so that a test must not look for the later ones. */
+bool baseline_lacks_later_breaches(const struct baseline *baseline);
 
 /* Returns whether the entry is about the finding's cause, whatever its check.
  */

@@ -14,13 +14,13 @@
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "tools/command/causes/baseline.h"
-#include "tools/command/causes/format_1.h"
 #include "tools/command/cli/atomic_file.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/option_types.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/failure/failed_run.h"
+#include "tools/command/failure/migrate.h"
 
 #define FORMAT "raftsim baseline"
 #define FORMAT_VERSION 4u
@@ -42,11 +42,11 @@ const struct option_row baseline_rows[] = {
 
 static struct baseline_entry *find_in_format(const struct baseline *baseline,
                                              const struct identity *identity,
-                                             bool is_of_format_1)
+                                             bool is_coarse)
 {
     for (size_t i = 0; i < baseline->n_entries; i++) {
         struct baseline_entry *entry = &baseline->entries[i];
-        if (entry->is_of_format_1 == is_of_format_1 &&
+        if (entry->is_coarse == is_coarse &&
             identity_compare(identity, &entry->identity) == 0) {
             return entry;
         }
@@ -137,7 +137,7 @@ void baseline_inherit(const struct baseline *baseline,
         const struct baseline_runs *runs = &old->checks[i].runs;
         struct baseline_check *check =
             baseline_add_check(heir, old->checks[i].name);
-        for (size_t k = 0; k < runs->count && !old->is_of_format_1; k++) {
+        for (size_t k = 0; k < runs->count && !old->is_coarse; k++) {
             baseline_add_hits(baseline, check, runs->items[k].name.text,
                               runs->items[k].runs);
         }
@@ -283,7 +283,8 @@ static bool read_stored_run(const struct baseline *baseline,
                    "not a run that raftsim wrote; restore it, or remove it"));
 }
 
-static bool read_entry(struct baseline *baseline, const cJSON *object)
+static bool read_entry(struct baseline *baseline, const cJSON *object,
+                       bool may_repeat)
 {
     const struct sim_phrase pointer =
         sim_phrase("/causes/%zu", baseline->n_entries);
@@ -296,10 +297,8 @@ static bool read_entry(struct baseline *baseline, const cJSON *object)
                       "not an identity that raftsim wrote; restore it, or "
                       "remove the cause");
     }
-    bool is_of_format_1 =
-        baseline->version == 1 || cJSON_IsTrue(json_member(object, "format_1"));
-    if (baseline->version == FORMAT_VERSION &&
-        find_in_format(baseline, &identity, is_of_format_1) != NULL) {
+    bool is_coarse = cJSON_IsTrue(json_member(object, "format_1"));
+    if (!may_repeat && find_in_format(baseline, &identity, is_coarse) != NULL) {
         return refuse(baseline, pointer.text, "identity",
                       "an earlier cause has it too; remove one of them");
     }
@@ -308,7 +307,7 @@ static bool read_entry(struct baseline *baseline, const cJSON *object)
         baseline_add(baseline, &identity, json_text(object, "headline"),
                      json_text_or_empty(object, "repeat"),
                      json_text_or_empty(object, "note"));
-    entry->is_of_format_1 = is_of_format_1;
+    entry->is_coarse = is_coarse;
     if (!read_stored_run(baseline, pointer.text, object, &entry->run)) {
         return false;
     }
@@ -340,20 +339,6 @@ static bool read_names(const struct baseline *baseline, const cJSON *object,
     return true;
 }
 
-/* The formats before the third do not list the scenarios of their release. */
-static void supply_scenarios(struct baseline *baseline)
-{
-    static const char *const added_in_format_2[] = {
-        "test/late-replies", "test/learner-returns", "test/quiet",
-        "test/refused-requests", NULL};
-    if (baseline->version <= 2) {
-        format_1_add_scenarios(&baseline->scenarios);
-    }
-    if (baseline->version == 2) {
-        strvec_add_words(&baseline->scenarios, added_in_format_2);
-    }
-}
-
 /* The formats before the fourth have an entry for each input and each caller
  * with which a statement broke a rule. */
 static void join_equal_entries(struct baseline *baseline)
@@ -364,7 +349,7 @@ static void join_equal_entries(struct baseline *baseline)
         const struct baseline kept = {.entries = baseline->entries,
                                       .n_entries = n_kept};
         struct baseline_entry *first =
-            find_in_format(&kept, &entry.identity, entry.is_of_format_1);
+            find_in_format(&kept, &entry.identity, entry.is_coarse);
         if (first == NULL) {
             baseline->entries[n_kept++] = entry;
         } else {
@@ -375,44 +360,26 @@ static void join_equal_entries(struct baseline *baseline)
     baseline->n_entries = n_kept;
 }
 
-static bool counts_check(const struct baseline *baseline, const char *name)
-{
-    for (size_t i = 0; i < baseline->n_entries; i++) {
-        const struct baseline_entry *entry = &baseline->entries[i];
-        for (size_t k = 0; k < entry->n_checks; k++) {
-            if (strcmp(entry->checks[k].name, name) == 0) {
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
-/* They have an entry for a rule without harm only if --rules was given. */
-static void supply_rules_by_name(struct baseline *baseline)
-{
-    for (size_t i = 0; i < baseline->broken_rules.count; i++) {
-        const char *name = baseline->broken_rules.items[i];
-        if (name[0] != '/' && !counts_check(baseline, name)) {
-            strvec_add(&baseline->rules_by_name, "%s", name);
-        }
-    }
-}
-
-static bool read_file(struct baseline *baseline, const cJSON *object)
+static bool read_file(struct baseline *baseline, cJSON *object)
 {
     if (strcmp(json_text_or_empty(object, "format"), FORMAT) != 0) {
         return complain(
             "%s: not a baseline, because its \"format\" is not \"" FORMAT "\"",
             baseline->path);
     }
-    if (!json_number(json_member(object, "version"), &baseline->version) ||
-        baseline->version < 1 || baseline->version > FORMAT_VERSION) {
+    uint64_t version = 0;
+    if (!json_number(json_member(object, "version"), &version) || version < 1 ||
+        version > FORMAT_VERSION) {
         return refuse(baseline, "", "version",
                       sim_phrase("this raftsim reads only versions 1 to %u",
                                  FORMAT_VERSION)
                           .text);
     }
+    migrate_baseline(object, version);
+    baseline->is_outdated =
+        version == 1 && cJSON_GetArraySize(json_member(object, "causes")) > 0;
+    baseline->lacks_misses = version < 3;
+
     if (!check_members(baseline, "", object, file_members) ||
         !read_runs(baseline, "/runs", json_member(object, "runs"),
                    &baseline->runs)) {
@@ -428,21 +395,17 @@ static bool read_file(struct baseline *baseline, const cJSON *object)
         !read_names(baseline, object, "scenarios", &baseline->scenarios)) {
         return false;
     }
-    if (baseline->scenarios.count == 0) {
-        supply_scenarios(baseline);
-    } else if (!strvec_has(&baseline->scenarios, "test/churn")) {
+    if (baseline->scenarios.count > 0 &&
+        !strvec_has(&baseline->scenarios, "test/churn")) {
         return refuse(baseline, "", "scenarios",
                       "this is not a list that raftsim wrote; remove it");
     }
     JSON_FOR_EACH (item, json_member(object, "causes")) {
-        if (!read_entry(baseline, item)) {
+        if (!read_entry(baseline, item, version < 4)) {
             return false;
         }
     }
-    if (baseline->version < 4) {
-        join_equal_entries(baseline);
-        supply_rules_by_name(baseline);
-    }
+    join_equal_entries(baseline);
     return true;
 }
 
@@ -486,7 +449,7 @@ static int compare_entries(const void *first, const void *second)
     const struct baseline_entry *a = first;
     const struct baseline_entry *b = second;
     int order = identity_compare(&a->identity, &b->identity);
-    return order != 0 ? order : a->is_of_format_1 - b->is_of_format_1;
+    return order != 0 ? order : a->is_coarse - b->is_coarse;
 }
 
 static int compare_checks(const void *first, const void *second)
@@ -514,7 +477,7 @@ static void put_entry(struct sim_json_writer *json,
     sim_json_put_text(json, "headline", entry->headline);
     sim_json_put_text(json, "note", entry->note);
     identity_put(json, "identity", &entry->identity);
-    json_put_if_true(json, "format_1", entry->is_of_format_1);
+    json_put_if_true(json, "format_1", entry->is_coarse);
     json_put_if_true(json, "ambiguous",
                      identity_is_ambiguous(&entry->identity));
     json_put_if_any(json, "repeat", entry->repeat);

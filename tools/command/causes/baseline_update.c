@@ -12,7 +12,6 @@
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "tools/command/causes/baseline.h"
-#include "tools/command/causes/format_1.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/failed_run.h"
@@ -65,8 +64,11 @@ static bool add_entry(struct baseline *baseline, size_t n_old,
 static bool is_replaced(const struct baseline_entry *entry,
                         const struct findings *findings)
 {
-    if (format_1_has_runs(entry)) {
-        return false;
+    /* A coarse one stays while it has runs that no update has counted anew. */
+    for (size_t i = 0; entry->is_coarse && i < entry->n_checks; i++) {
+        if (baseline_check_has_runs(&entry->checks[i])) {
+            return false;
+        }
     }
 
     bool has_heir = false;
@@ -75,7 +77,7 @@ static bool is_replaced(const struct baseline_entry *entry,
         if (!finding->may_be_old || !baseline_covers(entry, finding)) {
             continue;
         }
-        if (!entry->is_of_format_1 &&
+        if (!entry->is_coarse &&
             identity_compare(&entry->identity, &finding->identity) == 0) {
             return false;
         }

@@ -51,7 +51,9 @@ static enum finding_standing standing_by_name(const struct finding *finding,
                                               const struct criteria *criteria)
 {
     if (finding->new_rules.count > 0) {
-        return STANDING_NEW_RULE;
+        return has_baseline(criteria) && criteria->baseline->is_outdated
+                   ? STANDING_UNCONFIRMED
+                   : STANDING_NEW_RULE;
     }
     return has_baseline(criteria) ? STANDING_KNOWN : STANDING_OLD;
 }

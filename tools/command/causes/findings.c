@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "tools/command/failure/failure.h"
 #include "tools/command/guard/leaks.h"
 
 const struct test_label test_labels[TEST_RESULTS] = {

@@ -96,7 +96,7 @@ enum finding_standing {
     STANDING_RISEN,       /* Its rate has risen beyond chance. */
     STANDING_NO_RATE,     /* It is ambiguous, and has no rate to compare. */
     STANDING_OPEN,        /* The runs that would tell have not been made. */
-    STANDING_UNCONFIRMED, /* An entry of format 1 may stand for it. */
+    STANDING_UNCONFIRMED, /* An outdated baseline does not name it. */
 };
 
 /* The result of experiment.h in one scenario. */
@@ -143,8 +143,8 @@ struct finding {
     bool may_be_old; /* It fails unless it is old, so its runs were examined. */
     /* It is a broken rule or a miss, and is old if its name is. */
     bool is_by_name;
-    /* It is from a report of release 1.3.0 or earlier, and so also stands for
-     * the other rules and misses of its runs. Those are compared by name. */
+    /* It also stands for the other rules and misses of its runs, which are
+     * compared by name. See migrate.h. */
     bool is_of_whole_runs;
     struct strvec broken_rules; /* The failed_run_names() of its runs. */
     /* That of the baseline's entry whose own run now has this cause. */
@@ -170,7 +170,7 @@ struct findings {
     uint64_t single_node_runs; /* Runs of one node that no failure has ended. */
     struct other_build other;
     struct strvec absent_causes; /* Headlines of known ones that are gone. */
-    bool relies_on_format_1; /* An entry of that format accepts a finding. */
+    bool relies_on_coarse_entry; /* Such an entry accepts a finding. */
 };
 
 /* The name of a topic, and the runs that were made of it. */

@@ -98,10 +98,12 @@ static const char *const standing_names[] = {
     [STANDING_UNCONFIRMED] = "unconfirmed",
 };
 
-static const char *const comparison_names[COMPARISONS] = {
+static const char *const comparison_names[] = {
     [COMPARISON_IDENTICAL] = "identical",
     [COMPARISON_DIFFERENT] = "different",
 };
+static_assert(sizeof comparison_names / sizeof *comparison_names ==
+              COMPARISONS);
 
 /* Writes what `merge` needs to judge the finding again. */
 static void put_evidence(struct sim_json_writer *json,
@@ -126,32 +128,12 @@ static void put_evidence(struct sim_json_writer *json,
     }
 }
 
-/* Reports up to release 1.3.0 have other evidence, of which the result is kept.
- */
-static void read_former_evidence(struct finding *finding, const cJSON *item)
-{
-    const cJSON *against = json_member(item, "against");
-    const char *standing = json_text_or_empty(item, "standing");
-    struct finding_in_other *other = &finding->other;
-    if (strcmp(json_text_or_empty(against, "runs"), "same_until_guilty_step") ==
-        0) {
-        finding->example.run.examined.comparison = COMPARISON_DIFFERENT;
-        other->has_risen = true;
-    }
-    other->is_found |= other->is_rare_stall;
-    other->has_risen |= against != NULL && strcmp(standing, "risen") == 0;
-    finding->is_of_whole_runs = finding->may_be_old;
-}
-
 static bool read_evidence(struct finding *finding, const cJSON *item)
 {
     struct examined *examined = &finding->example.run.examined;
     const cJSON *against = json_member(item, "against");
     const cJSON *run = json_member(item, "run");
     bool is_judged = json_member(item, "standing") != NULL;
-    /* Up to release 1.4.0, a test compared broken rules only by their names. */
-    finding->is_by_name |= finding->result == TEST_DEVIATES && !is_judged &&
-                           finding->broken_rules.count > 0;
     finding->may_be_old = is_judged && !finding->is_by_name;
     finding->is_allowed = finding->is_allowed && !is_judged;
     examined->is_done = !cJSON_IsTrue(json_member(item, "unexamined"));
@@ -161,12 +143,14 @@ static bool read_evidence(struct finding *finding, const cJSON *item)
             examined->comparison = i;
         }
     }
-    identity_read(&finding->former_identity,
-                  json_member(item, "former_identity"));
-    identity_read(&finding->nearest, json_member(against, "nearest"));
-    field_rows_read(against, other_fields, finding);
-    return run == NULL ||
-           field_rows_read(run, stored_run_fields, &finding->example.stored);
+    const cJSON *former = json_member(item, "former_identity");
+    const cJSON *nearest = json_member(against, "nearest");
+    return (former == NULL ||
+            identity_read(&finding->former_identity, former)) &&
+           (nearest == NULL || identity_read(&finding->nearest, nearest)) &&
+           field_rows_read(against, other_fields, finding) &&
+           (run == NULL ||
+            field_rows_read(run, stored_run_fields, &finding->example.stored));
 }
 
 static void put_mask(struct sim_json_writer *json, const char *key,
@@ -255,7 +239,7 @@ void findings_put(struct sim_json_writer *json, const struct findings *findings,
 
 /* Adds the finding even if it is damaged, so that the list frees it. */
 static bool read_finding(struct findings *findings, const cJSON *item,
-                         bool is_former, const struct topic_list *topics)
+                         const struct topic_list *topics)
 {
     struct finding finding = {
         .runs = sim_calloc(topics->count, sizeof *finding.runs),
@@ -275,19 +259,17 @@ static bool read_finding(struct findings *findings, const cJSON *item,
     bool good = field_rows_read(item, finding_fields, &finding) &&
                 finding.id.type != FAILURE_NONE;
     good = read_evidence(&finding, item) && good;
-    if (is_former) {
-        read_former_evidence(&finding, item);
-    }
     example->run.continuation = read_continuation(item);
     /* The example is from the first topic that has the finding. */
     for (uint32_t topic = topics->count; topic-- > 0;) {
-        json_number(json_member(json_member(item, "topics"),
-                                topics->items[topic].name.text),
-                    &finding.runs[topic]);
+        good &=
+            json_optional_number(json_member(json_member(item, "topics"),
+                                             topics->items[topic].name.text),
+                                 &finding.runs[topic]);
         example->topic = finding.runs[topic] > 0 ? topic : example->topic;
     }
     example->run.stall =
-        sim_stall_kind_read(json_text(item, "stall"), example->run.headline);
+        sim_stall_kind_named(json_text_or_empty(item, "stall"));
     example->diagnosis = diagnosis_read(item);
     example->run.id = finding.id;
     if (json_member(item, "identity") != NULL) {
@@ -300,10 +282,10 @@ static bool read_finding(struct findings *findings, const cJSON *item,
     }
     example->shrinking.is_out_of_time =
         cJSON_IsTrue(json_member(item, "no_time_to_shrink"));
-    field_rows_read(json_member(item, "shrinking"), test_shrinking_fields,
-                    &example->shrinking);
-    field_rows_read(json_member(item, "follow_up"), test_follow_up_fields,
-                    &finding.follow_up);
+    good &= field_rows_read(json_member(item, "shrinking"),
+                            test_shrinking_fields, &example->shrinking);
+    good &= field_rows_read(json_member(item, "follow_up"),
+                            test_follow_up_fields, &finding.follow_up);
     findings_add(findings, finding);
     return good;
 }
@@ -312,16 +294,12 @@ bool findings_read(struct findings *findings, const cJSON *report,
                    const struct topic_list *topics)
 {
     const cJSON *list = json_member(report, "findings");
-    bool good =
-        cJSON_IsArray(list) && other_build_read(&findings->other, report);
-    bool is_former = json_member(report, "single_failures") == NULL;
-    json_number(json_member(report, "single_node_runs"),
-                &findings->single_node_runs);
+    bool good = cJSON_IsArray(list) &&
+                other_build_read(&findings->other, report) &&
+                json_optional_number(json_member(report, "single_node_runs"),
+                                     &findings->single_node_runs);
     JSON_FOR_EACH (item, list) {
-        /* Those of release 1.3.0 only showed the run of another finding. */
-        bool is_witness = json_member(item, "witness") != NULL;
-        good = good &&
-               (is_witness || read_finding(findings, item, is_former, topics));
+        good = good && read_finding(findings, item, topics);
     }
     findings_sort(findings);
     return good;

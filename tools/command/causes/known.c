@@ -326,7 +326,7 @@ struct strvec known_notes(const struct findings *findings)
     add_list_note(
         &notes, "No guilty function is known for some old violations of ",
         &untraced, ", so only their rate could show a new defect among them.");
-    if (findings->relies_on_format_1) {
+    if (findings->relies_on_coarse_entry) {
         strvec_add(
             &notes,
             "The baseline has entries of format 1, which can hide a new defect "

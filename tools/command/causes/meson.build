@@ -6,7 +6,6 @@ command_sources += files(
   'experiment.c',
   'file_probe.c',
   'findings.c',
-  'format_1.c',
   'grouping.c',
   'json.c',
   'known.c',

@@ -6,7 +6,6 @@
 #include "sim/base/memory.h"
 #include "tools/command/causes/experiment.h"
 #include "tools/command/causes/file_probe.h"
-#include "tools/command/causes/format_1.h"
 #include "tools/command/causes/other_files.h"
 #include "tools/command/cli/option_types.h"
 #include "tools/command/cli/scratch.h"
@@ -167,7 +166,6 @@ bool reference_begin(struct reference *reference, const struct tracer *tracer,
             run_request_node(tracer->request), reference->examiner.against);
         check_own_files(reference, tracer);
     }
-    format_1_repeat_entries(&reference->baseline, tracer, &reference->examiner);
     return recheck_entries(reference, tracer);
 }
 
@@ -183,7 +181,7 @@ void reference_prepare(const struct reference *reference,
         item->request.keep_going = true;
         item->request.excuses_deaths = true;
         item->request.by_message =
-            baseline->updates || !format_1_lacks_later_breaches(baseline);
+            baseline->updates || !baseline_lacks_later_breaches(baseline);
         item->request.failures = NULL; /* Old ones are not saved. */
     }
 }

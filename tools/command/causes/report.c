@@ -1,11 +1,13 @@
 #include "tools/command/causes/report.h"
 
 #include <assert.h>
+#include <cjson/cJSON.h>
 #include <stdint.h>
 #include <string.h>
 
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/failure/migrate.h"
 
 #define FORMAT_VERSION 1u
 
@@ -23,18 +25,11 @@ void causes_begin_report(struct sim_json_writer *json, enum file_kind kind)
     sim_json_put_text(json, "raftsim", RAFTSIM_VERSION);
 }
 
-/* Reports can be merged if their releases make the same runs of the same seeds,
- * and write the same fields. */
-static bool is_readable(const cJSON *report)
+static bool has_known_format(const cJSON *report)
 {
-    const char *release = json_text_or_empty(report, "raftsim");
     uint64_t version = 0;
     return json_number(json_member(report, "version"), &version) &&
-           version == FORMAT_VERSION &&
-           (strcmp(release, RAFTSIM_VERSION) == 0 ||
-            strcmp(release, "1.3.0") == 0 || strcmp(release, "1.2.0") == 0 ||
-            strcmp(release, "1.1.0") == 0 || strcmp(release, "1.0.0") == 0 ||
-            strcmp(release, "0.1.0") == 0);
+           version == FORMAT_VERSION;
 }
 
 cJSON *causes_open_report(enum file_kind kind, const char *path,
@@ -49,7 +44,7 @@ cJSON *causes_open_report(enum file_kind kind, const char *path,
     const char *problem = NULL;
     if (strcmp(json_text_or_empty(report, "format"), format_of(kind)) != 0) {
         problem = if_other;
-    } else if (!is_readable(report)) {
+    } else if (!has_known_format(report) || !migrate_report(report)) {
         problem =
             "a report of another version of raftsim than " RAFTSIM_VERSION;
     }

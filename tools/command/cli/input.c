@@ -7,6 +7,7 @@
 
 #include "sim/base/json.h"
 #include "sim/base/memory.h"
+#include "sim/scenario/scenario.h"
 #include "tools/command/cli/examples.h"
 #include "tools/command/cli/file_kind.h"
 #include "tools/command/cli/shipped.h"

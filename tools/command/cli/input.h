@@ -3,7 +3,7 @@
 #ifndef TOOLS_INPUT_H
 #define TOOLS_INPUT_H
 
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 
 #include <cjson/cJSON.h>
 #include <stdio.h>

@@ -73,6 +73,17 @@ bool json_number(const cJSON *item, uint64_t *number)
     return true;
 }
 
+bool json_optional_number(const cJSON *item, uint64_t *number)
+{
+    return item == nullptr || json_number(item, number);
+}
+
+uint64_t json_number_or_0(const cJSON *item)
+{
+    uint64_t number = 0;
+    return json_number(item, &number) ? number : 0;
+}
+
 bool json_seed(const cJSON *item, uint64_t *seed)
 {
     const char *text = cJSON_GetStringValue(item);

@@ -39,12 +39,19 @@ bool json_list_has(const cJSON *list, const char *text);
 
 /* Reads a number from 0 to 2^53, above which digits are lost. Returns false for
  * anything else. */
-bool json_number(const cJSON *item, uint64_t *number);
+[[nodiscard]] bool json_number(const cJSON *item, uint64_t *number);
+
+/* Does the same, but leaves `*number` and returns true if `item` is NULL. */
+[[nodiscard]] bool json_optional_number(const cJSON *item, uint64_t *number);
+
+/* Returns the number, or 0 for anything else. It is for what raftsim's own
+ * processes send, and for figures on which no verdict depends. */
+uint64_t json_number_or_0(const cJSON *item);
 
 /* These read a JSON string: a seed such as "42", or a hash of 16 hexadecimal
  * digits. They return false for anything else. */
-bool json_seed(const cJSON *item, uint64_t *seed);
-bool json_hash(const cJSON *item, uint64_t *hash);
+[[nodiscard]] bool json_seed(const cJSON *item, uint64_t *seed);
+[[nodiscard]] bool json_hash(const cJSON *item, uint64_t *hash);
 
 /* Returns the text without spaces, to be freed. Each number keeps its value,
  * whereas cJSON's own printer rounds whole numbers of 16 digits. */

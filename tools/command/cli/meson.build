@@ -2,6 +2,7 @@ command_sources += files(
   'adapters.c',
   'atomic_file.c',
   'command.c',
+  'embedded.c',
   'example_rows.c',
   'examples.c',
   'file_kind.c',

@@ -175,8 +175,7 @@ static bool read_duration(const struct option_row *row, const char *text,
                           "above 0");
 }
 
-/* Writes whole milliseconds if it can, because a worker of an older release
- * takes neither decimals nor microseconds. */
+/* Writes whole milliseconds if it can, because people read these commands. */
 void option_write_duration(const void *field, struct strvec *values)
 {
     uint64_t us = *(const uint64_t *)field;

@@ -10,6 +10,7 @@
 
 #include "sim/base/json.h"
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "tools/command/cli/terminal.h"
 
 /* getopt_long() returns this, which is above all letters, for row 0's name. */
@@ -50,7 +51,6 @@ void options_list(struct option_table *table, const struct option_row *rows,
 {
     static const struct option_row help = {
         .name = "help",
-        .abbreviations = {"h"},
         .letter = 'h',
         .help = "Print this page. -h prints only a summary that fits on one "
                 "screen."};
@@ -154,14 +154,13 @@ static void explain(const struct option_table *table, int key, const char *word)
 
 /* getopt_long() wants the table in this form. */
 struct syntax {
-    struct option longs[OPTIONS_MAX * (1 + OPTIONS_MAX_ABBREVIATIONS) + 1];
+    struct option longs[OPTIONS_MAX + 1];
     char letters[2 * OPTIONS_MAX + 3];
 };
 
 static void describe(const struct option_table *table, struct syntax *syntax)
 {
     char *end = strchr(syntax->letters, '\0');
-    struct option *abbreviation = syntax->longs + table->count;
     *end++ = ':';
     for (size_t i = 0; i < table->count; i++) {
         const struct option_row *row = &table->rows[i];
@@ -170,12 +169,6 @@ static void describe(const struct option_table *table, struct syntax *syntax)
             .has_arg = row->value != NULL ? required_argument : no_argument,
             .val = FIRST_ROW + (int)i,
         };
-        for (size_t a = 0;
-             a < OPTIONS_MAX_ABBREVIATIONS && row->abbreviations[a] != NULL;
-             a++) {
-            *abbreviation = syntax->longs[i];
-            abbreviation++->name = row->abbreviations[a];
-        }
         if (row->letter != 0) {
             *end++ = row->letter;
         }
@@ -336,10 +329,9 @@ bool options_number(const char *text, uint64_t *value)
             return false;
         }
         unsigned add = (unsigned)(digit - digits);
-        if (number > (UINT64_MAX - add) / base) {
+        if (!sim_append_digit(&number, base, add)) {
             return false;
         }
-        number = number * base + add;
     }
     *value = number;
     return true;

@@ -11,8 +11,7 @@
 
 #include "tools/command/cli/strvec.h"
 
-#define OPTIONS_MAX_ABBREVIATIONS 4u /* Limit on one row's `abbreviations`. */
-#define OPTIONS_MAX 48u              /* The most options of one command. */
+#define OPTIONS_MAX 48u /* The most options of one command. */
 
 struct option_row;
 
@@ -46,10 +45,8 @@ enum option_forwarding {
 
 /* A row is an option or a group of them. An all-zero row ends a list. */
 struct option_row {
-    const char *name; /* Long form without its dashes, such as "seed". */
-    char letter;      /* Short form, such as 's' for -s, or 0. */
-    /* Prefixes of the name that stay valid although they are ambiguous. */
-    const char *abbreviations[OPTIONS_MAX_ABBREVIATIONS];
+    const char *name;  /* Long form without its dashes, such as "seed". */
+    char letter;       /* Short form, such as 's' for -s, or 0. */
     const char *value; /* The N of "--seed N" in help; NULL for a flag. */
     const struct option_type *type;
     size_t offset;      /* Offset of the field in the command's struct. */

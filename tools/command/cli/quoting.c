@@ -106,25 +106,3 @@ bool quoting_is_safe_repeat(const char *command)
     }
     return good && *at == '\0';
 }
-
-struct strvec quoting_split(const char *command)
-{
-    struct strvec words = {0};
-    const char *at = quoting_is_safe_repeat(command) ? command : "";
-    while (*at != '\0') {
-        struct sim_text word = {0};
-        bool is_quoted = false;
-        sim_text_put(&word, "");
-        for (; *at != '\0' && (is_quoted || *at != ' '); at++) {
-            if (*at == '\'') {
-                is_quoted = !is_quoted;
-                continue;
-            }
-            at += !is_quoted && *at == '\\';
-            sim_text_add(&word, "%c", *at);
-        }
-        strvec_take(&words, word.bytes);
-        at += *at == ' ';
-    }
-    return words;
-}

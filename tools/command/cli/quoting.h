@@ -20,7 +20,4 @@ void quoting_add(struct sim_text *line, const char *word);
  * a run: one 'run' or 'replay', with nothing that a shell would act on. */
 bool quoting_is_safe_repeat(const char *command);
 
-/* Returns the words of such a command, to be freed; none for any other. */
-struct strvec quoting_split(const char *command);
-
 #endif

@@ -21,7 +21,7 @@
 #include <stdint.h>
 
 #include "sim/node.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 #include "tools/command/compose/covering.h"
 
 #define COMPOSE_FAULTS 3u     /* Length of the sequence of faults. */

@@ -67,7 +67,7 @@ struct episode {
         AT(260, WRITE(1, "b")), AT(280, WRITE(1, "c"))
 
 /* A seed names a row by its position, so the rows stay as they are. */
-static const struct episode episodes[EPISODES] = {
+static const struct episode episodes[] = {
     {"the leader commits a write", .steps = DATA(NOW(WRITE(1, "a")))},
     {"the cluster elects a leader", .steps = DATA(LEADER_RESTARTS),
      .goal = EPISODE_NEW_LEADER},
@@ -113,6 +113,7 @@ static const struct episode episodes[EPISODES] = {
                        FLAG("joint", true))),
      .goal = EPISODE_CHANGE},
 };
+static_assert(sizeof episodes / sizeof *episodes == EPISODES);
 
 /* --- seeds ---------------------------------------------------------------- */
 

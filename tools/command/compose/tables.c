@@ -4,10 +4,7 @@
 #include "tools/command/compose/compose.h"
 #include "tools/command/compose/data.h"
 
-#define TABLE(rows)                                                            \
-    {                                                                          \
-        rows, sizeof(rows) / sizeof *(rows), sizeof *(rows)                    \
-    }
+#define TABLE(rows) {rows, sizeof(rows) / sizeof *(rows), sizeof *(rows)}
 
 #define TARGET(name) SLOT(name, COMPOSE_SLOT_TARGET)
 #define LINKS SLOT(NULL, COMPOSE_SLOT_LINKS)
@@ -26,9 +23,7 @@
 /* --- faults --------------------------------------------------------------- */
 
 #define FAULT(kind, span, name, needs, weight, data)                           \
-    {                                                                          \
-        {name, needs, weight, data}, COMPOSE_##kind, COMPOSE_##span            \
-    }
+    {{name, needs, weight, data}, COMPOSE_##kind, COMPOSE_##span}
 
 static const struct compose_fault faults[] = {
     FAULT(ISOLATION, MAY_LAST, "isolation", ANY, 5, DATA(TARGET("isolate"))),

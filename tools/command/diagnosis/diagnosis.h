@@ -100,7 +100,7 @@ struct diagnosis {
     const char *clue, *exchange;
     /* The kind of message that the guilty step has handled, or NULL. */
     const char *message;
-    const char *input, *way, *misled_rule; /* As in struct sim_blame. */
+    const char *input, *way; /* As in struct sim_blame. */
     struct diagnosis_statement statement;
     /* Sentences on why the adapter may be the cause instead, or NULL. */
     const char *doubt;
@@ -132,7 +132,7 @@ struct diagnosis diagnosis_of_blame(const struct sim_node_type *type,
 /* Returns what the last run of a program shows without being repeated: the
  * stack of a crash or a hang, and the last lines. It is empty for a pass. */
 struct diagnosis diagnosis_of_notes(const struct sim_node_type *type,
-                                    const struct sim_result *result);
+                                    const struct sim_run_result *result);
 
 /* Returns whether the Raft `type`, which --node calls `node`, is a shared
  * object whose statements can be found on this machine. */
@@ -194,6 +194,9 @@ void diagnosis_print_statement(const struct diagnosis *diagnosis, FILE *out);
 
 /* Prints only its first part, which says why the adapter may be the cause. */
 void diagnosis_print_doubt(const struct diagnosis *diagnosis, FILE *out);
+
+/* Prints the statement if that led to the failure, and otherwise the doubt. */
+void diagnosis_print_blame(const struct diagnosis *diagnosis, FILE *out);
 
 /* Prints which static variables the nodes share, if any. */
 void diagnosis_print_shared(const struct diagnosis *diagnosis, FILE *out);

@@ -75,7 +75,7 @@ void diagnosis__find_printed(struct diagnosis *diagnosis,
  * stack of a crash or a hang, unless a statement is known already. */
 void diagnosis__add_notes(struct diagnosis *diagnosis,
                           const struct sim_node_type *type,
-                          const struct sim_result *result);
+                          const struct sim_run_result *result);
 
 /* Blames `found` for a change that the checker saw in step `shown_in`. For a
  * RESPONSE, the event's text says what the node does. */

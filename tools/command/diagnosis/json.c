@@ -145,7 +145,6 @@ void diagnosis_put(struct sim_json_writer *json,
     json_put_if_any(json, "message", diagnosis->message);
     json_put_if_any(json, "input", diagnosis->input);
     json_put_if_any(json, "way", diagnosis->way);
-    json_put_if_any(json, "misled_rule", diagnosis->misled_rule);
     json_put_if_true(json, "untraced", diagnosis->is_untraced);
     json_put_if_any(json, "shared", diagnosis->shared);
     json_put_if_any(json, "doubt", diagnosis->doubt);
@@ -330,8 +329,6 @@ struct diagnosis diagnosis_read(const cJSON *object)
     diagnosis.message = diagnosis__copy(memory, json_text(object, "message"));
     diagnosis.input = diagnosis__copy(memory, json_text(object, "input"));
     diagnosis.way = diagnosis__copy(memory, json_text(object, "way"));
-    diagnosis.misled_rule =
-        diagnosis__copy(memory, json_text(object, "misled_rule"));
     diagnosis.is_untraced = cJSON_IsTrue(json_member(object, "untraced"));
     diagnosis.shared = diagnosis__copy(memory, json_text(object, "shared"));
     diagnosis.doubt = diagnosis__copy(memory, json_text(object, "doubt"));

@@ -37,7 +37,7 @@ static void add_source(struct diagnosis *diagnosis,
 
 static void add_printed(struct diagnosis *diagnosis,
                         const struct sim_node_type *type,
-                        const struct sim_result *result)
+                        const struct sim_run_result *result)
 {
     const struct program_notes *notes = program_notes(type);
     const struct program_line *until = program_notes_finding(notes);
@@ -63,7 +63,7 @@ static void add_printed(struct diagnosis *diagnosis,
 /* Presents the stack as the trace of a single step, which ends in a crash. */
 static void add_stack(struct diagnosis *diagnosis,
                       const struct program_notes *notes,
-                      const struct sim_result *result)
+                      const struct sim_run_result *result)
 {
     struct diagnosis_frame frames[TRACEBACK_MAX_FRAMES];
     for (size_t i = 0; i < notes->stack.n_frames; i++) {
@@ -86,7 +86,7 @@ static void add_stack(struct diagnosis *diagnosis,
 
 void diagnosis__add_notes(struct diagnosis *diagnosis,
                           const struct sim_node_type *type,
-                          const struct sim_result *result)
+                          const struct sim_run_result *result)
 {
     const struct program_notes *notes = program_notes(type);
     if (result->verdict == SIM_VERDICT_AS_EXPECTED && !result->violated) {
@@ -104,7 +104,7 @@ void diagnosis__add_notes(struct diagnosis *diagnosis,
 }
 
 struct diagnosis diagnosis_of_notes(const struct sim_node_type *type,
-                                    const struct sim_result *result)
+                                    const struct sim_run_result *result)
 {
     struct diagnosis diagnosis = {.node = SIM_NONE};
     diagnosis__add_notes(&diagnosis, type, result);

@@ -533,7 +533,6 @@ void diagnosis__find_statement(struct diagnosis *diagnosis,
     diagnosis->message = blame->message;
     diagnosis->input = blame->input;
     diagnosis->way = blame->way;
-    diagnosis->misled_rule = blame->misled_rule;
     if (blame->headline[0] != '\0') {
         diagnosis->headline =
             diagnosis__copy(&diagnosis->memory, blame->headline);

@@ -110,6 +110,15 @@ void diagnosis_print_statement(const struct diagnosis *diagnosis, FILE *out)
     }
 }
 
+void diagnosis_print_blame(const struct diagnosis *diagnosis, FILE *out)
+{
+    if (diagnosis->led_there) {
+        diagnosis_print_statement(diagnosis, out);
+    } else {
+        diagnosis_print_doubt(diagnosis, out);
+    }
+}
+
 void diagnosis_print_shared(const struct diagnosis *diagnosis, FILE *out)
 {
     if (diagnosis->shared != NULL) {

@@ -5,7 +5,7 @@
 #include "sim/base/memory.h"
 #include "sim/explain/blame.h"
 #include "sim/random/recording.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/diagnosis/internal.h"
 #include "tools/command/program/program.h"
@@ -100,8 +100,8 @@ static struct traced_event read_item(struct diagnosis_memory *memory,
          diagnosis__new(memory, (size_t)cJSON_GetArraySize(stack),
                         sizeof *item.location.frames),
          0}};
-    json_number(json_member(object, "value"), &item.value);
-    json_number(json_member(object, "message"), &item.message);
+    item.value = json_number_or_0(json_member(object, "value"));
+    item.message = json_number_or_0(json_member(object, "message"));
     const cJSON *frame = cJSON_GetArrayItem(stack, 0);
     uint64_t line = 0;
     while (json_number(json_member(frame, "line"), &line) && line > 0 &&
@@ -151,21 +151,23 @@ static bool has_steps_to_trace(const struct sim_blame *blame)
 }
 
 bool tracing_repeat(const struct sim_scenario *scenario,
-                    struct sim_options options, const struct sim_result *first,
+                    struct sim_run_options options,
+                    const struct sim_run_result *first,
                     struct sim_simulation **simulation)
 {
     options.trace = NULL;
     if (options.recording != NULL) {
         sim_recording_follow(options.recording);
     }
-    *simulation = sim_simulation_new(scenario, &options);
+    *simulation = sim_simulation_new_run(scenario, &options);
     while (sim_simulation_advance(*simulation, SLICE_STEPS) ==
                SIM_VERDICT_RUNNING &&
            !runner_is_interrupted()) {
     }
     program_settings.tracer = NULL;
 
-    const struct sim_result *second = sim_simulation_result(*simulation);
+    const struct sim_run_result *second =
+        sim_simulation_run_result(*simulation);
     bool is_same = second->verdict == first->verdict &&
                    second->steps == first->steps && second->hash == first->hash;
     runner_free(*simulation);
@@ -177,10 +179,10 @@ struct source_trace tracing_replay(const struct sim_scenario *scenario,
                                    const struct runner_options *options,
                                    const struct runner_outcome *outcome)
 {
-    const struct sim_result *first = &outcome->result;
+    const struct sim_run_result *first = &outcome->result;
     struct replay replay = {
         {wants, take, suspects}, &outcome->blame, .simulation = NULL};
-    struct sim_options rerun = options->simulation;
+    struct sim_run_options rerun = options->simulation;
     bool has_ending = program_declared(rerun.node_type).watches_ends &&
                       first->verdict != SIM_VERDICT_AS_EXPECTED;
     replay.last_step = has_ending ? first->steps : UINT64_MAX;

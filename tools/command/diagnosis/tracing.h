@@ -63,7 +63,8 @@ struct source_trace tracing_replay(const struct sim_scenario *scenario,
  * it runs, it is in `*simulation`. A tracer of programs is removed at its end.
  */
 bool tracing_repeat(const struct sim_scenario *scenario,
-                    struct sim_options options, const struct sim_result *first,
+                    struct sim_run_options options,
+                    const struct sim_run_result *first,
                     struct sim_simulation **simulation);
 
 /* Adds a step with the events in a program's output, if that lists any. */

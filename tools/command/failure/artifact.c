@@ -6,16 +6,16 @@
 
 #include "sim/base/json.h"
 #include "sim/base/memory.h"
-#include "sim/base/versions.h"
 #include "sim/node/traits.h"
 #include "sim/random/recording.h"
 #include "sim/run/recording_json.h"
-#include "sim/scenario/scenario.h"
-#include "sim/scenario/version.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/cli/file_kind.h"
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/failure/machine.h"
+#include "tools/command/failure/migrate.h"
 #include "tools/command/guard/leaks.h"
 #include "tools/command/load/consent.h"
 #include "tools/command/load/server_copy.h"
@@ -93,14 +93,6 @@ static const char *newer_text_of(struct sim_json *json,
                : text_of(json, object, name);
 }
 
-/* Releases up to 1.1.0 have a program's error only within the message. */
-static const char *error_in_old_message(const char *message)
-{
-    static const char before[] = "the program crashed: ";
-    const char *found = strstr(message, before);
-    return found != NULL ? found + strlen(before) : "";
-}
-
 static void read_failure(struct sim_json *json, struct artifact *artifact)
 {
     const struct sim_json_value *failure =
@@ -117,14 +109,12 @@ static void read_failure(struct sim_json *json, struct artifact *artifact)
         check != NULL && rule != NULL && error != NULL && fingerprint != NULL) {
         failure_read(&artifact->failure, what, check, kind, rule);
         failure_read_site(&artifact->failure, site);
-        if (artifact->machine_version < SIM_SINCE_PROGRAM_CHECKS) {
-            failure_read_old_message(&artifact->failure, text);
-        }
+        migrate_failure(&artifact->failure, artifact->machine_version, text);
         terminal_make_plain(artifact->failure.what, TERMINAL_ONE_LINE);
         artifact->text = plain_copy(text, TERMINAL_LINES);
         artifact->fingerprint = plain_copy(fingerprint, TERMINAL_ONE_LINE);
         artifact->error =
-            plain_copy(error[0] != '\0' ? error : error_in_old_message(text),
+            plain_copy(error[0] != '\0' ? error : migrate_crash_error(text),
                        TERMINAL_ONE_LINE);
     }
 }
@@ -342,7 +332,7 @@ const char *artifact_description(const struct artifact *artifact, char *buffer)
 }
 
 void artifact_prepare_replay(const struct artifact *artifact,
-                             struct sim_options *options)
+                             struct sim_run_options *options)
 {
     options->seed = artifact->seed;
     options->max_steps = artifact->max_steps;
@@ -383,8 +373,8 @@ enum exit_code artifact_load_node(struct artifact *artifact, const char *path,
                                   const struct command_line *line,
                                   const struct sim_node_type **type)
 {
-    struct server_copy copy = server_copy_needed(
-        artifact->node, artifact->server_file, artifact->machine_version);
+    struct server_copy copy =
+        server_copy_needed(artifact->node, artifact->server_file);
     char *copy_path = copy.text != NULL ? server_copy_path(&copy) : NULL;
     const char *typed = request->node;
     bool uses_copy = false;
@@ -410,16 +400,14 @@ enum exit_code artifact_load_node(struct artifact *artifact, const char *path,
         good ? run_request_load(request, artifact->node, path, line, type)
              : EXIT_BAD_INPUT;
     leaks_seek(artifact->failure.site);
-    if (code != EXIT_AS_EXPECTED) {
-        return code;
-    }
-
-    uint32_t version = sim_version_of_failure(artifact->scenario, *type,
-                                              artifact->machine_version);
-    if (version != 0) {
-        artifact->scenario->machine_version = version;
-    }
     return code;
+}
+
+bool artifact_has_other_machine(const struct artifact *artifact,
+                                const struct sim_node_type *type)
+{
+    return machine_differs_for_failure(artifact->machine_version,
+                                       artifact->scenario, type);
 }
 
 bool artifact_has_other_binary(const struct artifact *artifact,

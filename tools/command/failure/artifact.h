@@ -6,8 +6,7 @@
  *   revision           the commit that it was built from, if that is known
  *   file, seed         the scenario's path, and the seed
  *   node               the Raft, unless that is the built-in one
- *   machine_version    the version of the simulated machine; up to 1.2.0, only
- *                      with "node"
+ *   machine_version    a label: see machine.h
  *   binary             the node's build, if its program names one
  *   max_steps, max_time_us  the run's limits, if it had any
  *   failure            "what", "check", "kind", "rule" and "site" (failure.h),
@@ -56,7 +55,7 @@ struct artifact {
     char *file;               /* Path of the scenario. */
     char *node;               /* The Raft, as a value of --node. */
     bool is_of_this_release;  /* It was judged by the same rules. */
-    uint64_t machine_version; /* Version of the simulated machine, or 0. */
+    uint64_t machine_version; /* Its label (machine.h), or 0. */
     /* Name of the build that failed, or NULL if that is unknown. */
     char *binary;
     char *server_file; /* Text of a shipped server's file, or NULL. */
@@ -138,16 +137,19 @@ const char *artifact_description(const struct artifact *artifact, char *buffer);
 
 /* Sets the options so that their next run is the saved one. */
 void artifact_prepare_replay(const struct artifact *artifact,
-                             struct sim_options *options);
+                             struct sim_run_options *options);
 
 /* Loads the Raft for the failure at `path`, as run_request_load() does. If that
  * is its shipped server, whose file has changed since, a copy of the earlier
- * file becomes the node of both `artifact` and `request`. The scenario gets the
- * version of the machine on which that Raft has to repeat it. */
+ * file becomes the node of both `artifact` and `request`. */
 enum exit_code artifact_load_node(struct artifact *artifact, const char *path,
                                   struct run_request *request,
                                   const struct command_line *line,
                                   const struct sim_node_type **type);
+
+/* Returns whether it was saved on another simulated machine. */
+bool artifact_has_other_machine(const struct artifact *artifact,
+                                const struct sim_node_type *type);
 
 /* Returns whether the file and `type` name different builds of the node. */
 bool artifact_has_other_binary(const struct artifact *artifact,

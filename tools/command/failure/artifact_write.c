@@ -14,18 +14,19 @@
 #include "sim/base/json_write.h"
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
-#include "sim/base/versions.h"
 #include "sim/node/traits.h"
 #include "sim/random/recording.h"
 #include "sim/run/recording_json.h"
 #include "sim/scenario/expand.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
+#include "sim/simulation.h"
 #include "tools/command/cli/atomic_file.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/artifact.h"
+#include "tools/command/failure/machine.h"
 #include "tools/command/load/node.h"
 #include "tools/command/load/server_copy.h"
 #include "tools/command/program/notes.h"
@@ -195,7 +196,7 @@ static void put_header(struct sim_json_writer *writer, const char *file,
                        const struct failure *failure, const char *text,
                        const char *error)
 {
-    const struct sim_options *limits = &options->simulation;
+    const struct sim_run_options *limits = &options->simulation;
     sim_json_open_object(writer, NULL);
     sim_json_put_text(writer, "format", ARTIFACT_FORMAT);
     sim_json_put_text(writer, "version", RAFTSIM_VERSION);
@@ -210,7 +211,7 @@ static void put_header(struct sim_json_writer *writer, const char *file,
                           server->name != NULL ? server->name : options->node);
         put_exemptions(writer, limits->node_type);
     }
-    sim_json_put_number(writer, "machine_version", SIM_LATEST_VERSION);
+    sim_json_put_number(writer, "machine_version", MACHINE_VERSION);
     if (program_declared(limits->node_type).binary != NULL) {
         sim_json_put_text(writer, "binary",
                           program_declared(limits->node_type).binary);
@@ -256,19 +257,20 @@ static void put_scenario(struct sim_json_writer *writer,
  * steps more than the `first` time. Returns its root cause. */
 static struct root_cause record_rerun(const struct sim_scenario *scenario,
                                       const struct runner_options *options,
-                                      const struct sim_result *first,
+                                      const struct sim_run_result *first,
                                       struct sim_recording *recording,
                                       struct trace_tail *tail,
-                                      struct sim_result *result)
+                                      struct sim_run_result *result)
 {
-    struct sim_options rerun = options->simulation;
+    struct sim_run_options rerun = options->simulation;
     rerun.recording = recording;
     rerun.trace = &tail->base;
     rerun.trace_format = SIM_TRACE_STORY;
     rerun.trace_from_step = first->steps - sim_min(first->steps, WORDED_STEPS);
     rerun.explain = root_cause_is_affordable(scenario, first);
     rerun.max_steps = sim_min(rerun.max_steps, first->steps + 1000);
-    struct sim_simulation *simulation = sim_simulation_new(scenario, &rerun);
+    struct sim_simulation *simulation =
+        sim_simulation_new_run(scenario, &rerun);
     sim_simulation_trace_all_events(simulation);
     /* The requests after a run matter only if something was broken there. */
     bool broken = first->violated || first->verdict == SIM_VERDICT_CONTRACT;
@@ -279,7 +281,7 @@ static struct root_cause record_rerun(const struct sim_scenario *scenario,
            SIM_VERDICT_RUNNING) {
     }
     program_end_notes(rerun.node_type);
-    *result = *sim_simulation_result(simulation);
+    *result = *sim_simulation_run_result(simulation);
     struct root_cause root_cause =
         rerun.explain ? root_cause_find(simulation) : (struct root_cause){0};
     runner_free(simulation);
@@ -301,7 +303,7 @@ static void put_root_cause(struct sim_json_writer *writer,
 /* Writes where a program has crashed or hung, for people who read the file. */
 static void put_program_stack(struct sim_json_writer *writer,
                               const struct sim_node_type *type,
-                              const struct sim_result *result)
+                              const struct sim_run_result *result)
 {
     struct diagnosis diagnosis = diagnosis_of_notes(type, result);
     if (diagnosis.statement.location.n_frames > 0) {
@@ -336,7 +338,7 @@ char *artifact_save(const char *directory, const char *file,
     struct sim_recording *recording = sim_recording_new();
     struct trace_tail tail = {.base.line = add_lines};
     struct sim_json_writer writer = {.text = NULL};
-    struct sim_result result;
+    struct sim_run_result result;
     struct failure failure;
     struct root_cause root_cause = record_rerun(
         scenario, options, &outcome->result, recording, &tail, &result);

@@ -30,7 +30,6 @@ const struct option_row debug_rows[] = {
      .help = "Stop in the node's debugger, pdb or gdb, at the guilty "
              "statement. See DEBUGGING in 'raftsim help replay'."},
     {.name = "step",
-     .abbreviations = {"ste"},
      .value = "N",
      OPTION_FIELD(struct debug_request, step),
      .help = "With --debug, stop at the beginning of step N instead."},
@@ -75,7 +74,7 @@ static uint64_t take_statement(struct program_breakpoint *stop,
  * that failed, or 0. */
 static uint64_t step_to_blame(const struct runner_outcome *outcome)
 {
-    const struct sim_result *result = &outcome->result;
+    const struct sim_run_result *result = &outcome->result;
     const struct sim_blame *blame = &outcome->blame;
     if (blame->led_there) {
         return blame->n_changes > 0 ? blame->change_step : blame->step;

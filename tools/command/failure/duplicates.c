@@ -1,6 +1,7 @@
 #include "tools/command/failure/duplicates.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -7,7 +7,7 @@
 #include "tools/command/program/program.h"
 #include "tools/crashes/error_line.h"
 
-enum failure_type failure_type_of(const struct sim_result *result)
+enum failure_type failure_type_of(const struct sim_run_result *result)
 {
     switch (result->verdict) {
     case SIM_VERDICT_RUNNING:
@@ -25,12 +25,12 @@ enum failure_type failure_type_of(const struct sim_result *result)
     return FAILURE_NONE;
 }
 
-const struct sim_unmet *failure_unmet(const struct sim_result *result)
+const struct sim_unmet *failure_unmet(const struct sim_run_result *result)
 {
     return &result->unmet[result->rule != NULL ? result->n_unmet - 1 : 0];
 }
 
-const char *failure_message(const struct sim_result *result)
+const char *failure_message(const struct sim_run_result *result)
 {
     if (result->verdict == SIM_VERDICT_CONTRACT) {
         return result->contract;
@@ -72,8 +72,6 @@ static bool both_known(const char *a, const char *b)
     return a[0] != '\0' && b[0] != '\0';
 }
 
-#define REFUSED_INPUT "contract.step_refused_input"
-
 /* Returns whether one of the names is that of a crash without its site. */
 static bool is_named_without_site(const struct failure *failure,
                                   const struct strvec *names)
@@ -84,34 +82,6 @@ static bool is_named_without_site(const struct failure *failure,
         }
     }
     return false;
-}
-
-/* Returns whether earlier releases called this failure REFUSED_INPUT, with the
- * `what` "contract". Both still work in --allow, and in their files. */
-static bool was_refused_input(const struct failure *failure)
-{
-    static const char *checks[] = {
-        REFUSED_INPUT,
-        PROGRAM_HUNG,
-        "node.ended",
-        "node.cannot_restart",
-        "node.invalid_state",
-        (PROGRAM_CRASHED ": " PROGRAM_ABORT),
-        "snapshot_of_committed.snapshot_has_wrong_term"};
-    const struct strvec all = {.items = checks,
-                               .count = sizeof checks / sizeof *checks};
-    return strvec_has(&all, failure->check) ||
-           is_named_without_site(failure, &all);
-}
-
-/* Only a failure that an earlier release has saved `may_be_any_crash`, or lacks
- * a site that is known now. */
-static bool may_have_become(const struct failure *old,
-                            const struct failure *now)
-{
-    return (old->may_be_any_crash &&
-            (now->is_crash || was_refused_input(now))) ||
-           (now->is_crash && error_line_extends(now->check, old->check));
 }
 
 bool failure_is_stall(const struct failure *failure)
@@ -127,9 +97,6 @@ const char *failure_lasting_check(const struct failure *failure)
 
 bool failure_equal(const struct failure *a, const struct failure *b)
 {
-    if (may_have_become(a, b) || may_have_become(b, a)) {
-        return true;
-    }
     if (strcmp(a->what, b->what) != 0 ||
         (both_known(a->site, b->site) && strcmp(a->site, b->site) != 0) ||
         (both_known(a->rule, b->rule) && strcmp(a->rule, b->rule) != 0)) {
@@ -182,8 +149,6 @@ bool failure_is_allowed(const struct failure *failure,
     return strvec_has(names, failure->check) ||
            strvec_has(names, failure->kind) ||
            is_named_without_site(failure, names) ||
-           (was_refused_input(failure) && (strvec_has(names, REFUSED_INPUT) ||
-                                           strvec_has(names, "contract"))) ||
            (failure->is_crash && strvec_has(names, PROGRAM_CRASHED)) ||
            strvec_has(names, failure->what);
 }

@@ -2,7 +2,7 @@
  * not say where, when or on which node that happened. Its texts are:
  *
  *   what                       kind
- *   a property's name          its message's format, without the values
+ *   a property's name          the identifier of its check
  *   "contract"                 the same, for a misuse of the simulator
  *   "expectation"              the JSON pointers that were not met
  *   "step_limit"               (none)
@@ -10,13 +10,11 @@
  *   "not_repeatable"           (none)
  *   "died"                     how the process ended: "killed by SIGSEGV"
  *
- * The first two also have the identifier of their check, and are compared by
- * it. Files of the first release lack it, and are compared by kind. No kind
- * depends on the words of a message.
+ * The first two are compared by their `check`, which can say more than the
+ * kind. Neither depends on the words of a message.
  *
  * A program is a node that runs as a child process. The check of its crash is
  * "contract.program_crashed: " plus error and place, "KeyError in raft.py:120".
- * Older files have "contract.step_refused_input", which matches every crash.
  *
  * The death of an adapter also has a site: its error and its place, as in
  * "crash in term_at@log.c:31". Older files lack it, and match every site.
@@ -30,7 +28,7 @@
 #include <stdbool.h>
 
 #include "sim/base/text.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 #include "tools/command/cli/command.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/process/child.h"
@@ -97,12 +95,11 @@ struct failure {
     char rule[FAILURE_WHAT_SIZE]; /* Broken rule of Raft ("one_vote"), or "". */
     char site[FAILURE_SITE_SIZE]; /* Where an adapter died, or "". */
     bool is_crash;                /* The node is a program, and has crashed. */
-    bool may_be_any_crash;        /* From an old file; equals every crash. */
     struct failure_expectation unmet[SIM_MAX_UNMET]; /* Missed expectations. */
     uint32_t n_unmet; /* 0 for other types, or if they are unknown. */
 };
 
-enum failure_type failure_type_of(const struct sim_result *result);
+enum failure_type failure_type_of(const struct sim_run_result *result);
 
 /* Describes one missed expectation. `rule` names the rule of "keeps_rules". */
 void failure_of_miss(struct failure *failure, const char *pointer,
@@ -111,7 +108,7 @@ void failure_of_miss(struct failure *failure, const char *pointer,
 /* Describes a run that has ended, by the one failure that stands for it. All of
  * them are in failures.h. An interrupted run is not a failure. With
  * `differs`, a repetition was different, which gives FAILURE_NOT_REPEATABLE. */
-void failure_of(struct failure *failure, const struct sim_result *result,
+void failure_of(struct failure *failure, const struct sim_run_result *result,
                 bool differs);
 
 /* Describes a process that died. `end` is NULL if it was killed for printing
@@ -132,10 +129,10 @@ bool failure_is_slow_run(const struct failure *failure);
 
 /* Returns the unmet expectation that stands for the result: a broken rule, or
  * else the first. */
-const struct sim_unmet *failure_unmet(const struct sim_result *result);
+const struct sim_unmet *failure_unmet(const struct sim_run_result *result);
 
 /* Returns the failure's message, which `result` owns, or "". */
-const char *failure_message(const struct sim_result *result);
+const char *failure_message(const struct sim_run_result *result);
 
 /* Returns whether the same thing went wrong, as far as is known. An empty
  * check, kind or rule matches any. */
@@ -176,10 +173,6 @@ void failure_read_site(struct failure *failure, const char *site);
  * check and kind. */
 void failure_read_identifier(struct failure *failure, const char *what,
                              const char *identifier, const char *rule);
-
-/* Sets `may_be_any_crash` if the saved message shows that the file's name for a
- * crash is unreliable: older releases took it from any line with "rror". */
-void failure_read_old_message(struct failure *failure, const char *message);
 
 /* Returns the JSON pointer of an expectation: "/expect/during/1/leader". */
 struct sim_phrase

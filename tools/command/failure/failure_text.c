@@ -137,7 +137,7 @@ void failure_move_window(struct failure *failure, uint32_t from, uint32_t to)
 
 /* --- writing -------------------------------------------------------------- */
 
-void failure_of(struct failure *failure, const struct sim_result *result,
+void failure_of(struct failure *failure, const struct sim_run_result *result,
                 bool differs)
 {
     enum failure_type type =
@@ -148,17 +148,17 @@ void failure_of(struct failure *failure, const struct sim_result *result,
             result->crash[0] == '\0'
                 ? result->check
                 : sim_phrase("%s: %s", result->check, result->crash).text,
-            result->violation.kind);
+            result->check);
     } else if (type == FAILURE_CONTRACT && result->is_silent) {
         init_failure(failure, type, type_names[type], PROGRAM_HUNG,
-                     result->contract_kind);
+                     PROGRAM_HUNG);
     } else if (type == FAILURE_CONTRACT) {
         init_failure(
             failure, type, type_names[type],
             result->crash[0] == '\0'
                 ? result->check
                 : sim_phrase(PROGRAM_CRASHED ": %s", result->crash).text,
-            result->contract_kind);
+            result->crash[0] == '\0' ? result->check : PROGRAM_CRASHED);
     } else {
         init_failure(failure, type, type_names[type], "", "");
     }
@@ -272,16 +272,4 @@ void failure_read_identifier(struct failure *failure, const char *what,
         sim_check_named(identifier) != SIM_CHECK_COUNT;
     failure_read(failure, what, is_check ? identifier : "",
                  is_check ? "" : identifier, rule);
-}
-
-/* Reads a message like "node 1: the program ended with exit code 1: LINE". */
-void failure_read_old_message(struct failure *failure, const char *message)
-{
-    const char *end = strstr(message, "the program ");
-    const char *line = end != NULL ? strstr(end, ": ") : NULL;
-    failure->may_be_any_crash =
-        sim_check_named(failure->check) == SIM_CHECK_STEP_REFUSED_INPUT ||
-        (failure->is_crash && line != NULL &&
-         !begins_with(end, "the program crashed") &&
-         !error_line_matches(line + 2));
 }

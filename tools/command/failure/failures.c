@@ -5,7 +5,7 @@
 #include <stdint.h>
 
 #include "sim/base/text.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 #include "tools/command/cli/json_tree.h"
 
 static struct sim_text add_item(struct failures *failures,
@@ -48,7 +48,8 @@ static void add_misses(struct failures *failures,
     }
 }
 
-static void add_end(struct failures *failures, const struct sim_result *result,
+static void add_end(struct failures *failures,
+                    const struct sim_run_result *result,
                     const struct strvec *allow)
 {
     struct failure id;
@@ -70,7 +71,7 @@ void failures_add_run(struct failures *failures,
                       const struct runner_outcome *outcome, bool differs,
                       const struct strvec *allow)
 {
-    const struct sim_result *result = &outcome->result;
+    const struct sim_run_result *result = &outcome->result;
     enum failure_type type = failure_type_of(result);
     if (differs) {
         struct failure id;

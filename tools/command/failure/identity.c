@@ -1,6 +1,7 @@
 #include "tools/command/failure/identity.h"
 
 #include <assert.h>
+#include <cjson/cJSON.h>
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
@@ -19,13 +20,14 @@
 #define MAX_CALLERS_OF_CRASH 1u
 
 /* Baselines and reports hold these keys: never change them. */
-static const char *const keys[IDENTITY_PARTS] = {
+static const char *const keys[] = {
     [IDENTITY_CRASH] = "crash",         [IDENTITY_RULE] = "rule",
     [IDENTITY_STALL] = "stall",         [IDENTITY_CHECK] = "check",
     [IDENTITY_EXCHANGE] = "exchange",   [IDENTITY_FUNCTION] = "function",
     [IDENTITY_STATEMENT] = "statement", [IDENTITY_WAY] = "way",
     [IDENTITY_INPUT] = "input",         [IDENTITY_CALLERS] = "callers",
 };
+static_assert(sizeof keys / sizeof *keys == IDENTITY_PARTS);
 
 const char *identity_key(enum identity_part part)
 {

@@ -118,6 +118,7 @@ void identity_put(struct sim_json_writer *json, const char *key,
                   const struct identity *identity);
 
 /* Reads such a member. Returns false if it is NULL or invalid. */
-bool identity_read(struct identity *identity, const cJSON *member);
+[[nodiscard]] bool identity_read(struct identity *identity,
+                                 const cJSON *member);
 
 #endif

@@ -5,6 +5,7 @@
 
 #include "sim/check/checker.h"
 #include "sim/random/recording.h"
+#include "sim/simulation.h"
 #include "tools/command/failure/failure.h"
 
 /* The first points in time are spread evenly over the run. The others go where
@@ -20,14 +21,14 @@
 
 struct search {
     const struct sim_scenario *scenario;
-    struct sim_options options; /* for each run, except for the seed */
+    struct sim_run_options options; /* for each run, except for the seed */
     uint64_t seed;
     char what[FAILURE_WHAT_SIZE];
     struct inevitability *inevitability;
 };
 
 /* Names what went wrong. A violation counts here even if it was expected. */
-static void name_failure(const struct sim_result *result,
+static void name_failure(const struct sim_run_result *result,
                          struct failure *failure)
 {
     failure_of(failure, result, false);
@@ -41,14 +42,14 @@ static void name_failure(const struct sim_result *result,
 static bool fails(struct search *search, uint64_t time_us, uint32_t number)
 {
     struct failure failure;
-    struct sim_options options = search->options;
+    struct sim_run_options options = search->options;
     options.seed = search->seed + 1 + number;
     sim_recording_follow(options.recording);
     if (time_us == 0) { /* nodes get their random numbers when it is made */
         sim_recording_free_chance(options.recording);
     }
     struct sim_simulation *simulation =
-        sim_simulation_new(search->scenario, &options);
+        sim_simulation_new_run(search->scenario, &options);
     enum sim_verdict verdict = SIM_VERDICT_RUNNING;
     while (verdict == SIM_VERDICT_RUNNING &&
            sim_simulation_whereabouts(simulation).time_us < time_us) {
@@ -58,7 +59,7 @@ static bool fails(struct search *search, uint64_t time_us, uint32_t number)
     while (verdict == SIM_VERDICT_RUNNING) {
         verdict = sim_simulation_advance(simulation, UINT64_MAX);
     }
-    name_failure(sim_simulation_result(simulation), &failure);
+    name_failure(sim_simulation_run_result(simulation), &failure);
     sim_simulation_free(simulation);
     return strcmp(failure.what, search->what) == 0;
 }
@@ -141,10 +142,10 @@ static void search_all(struct search *search, uint64_t end_us)
 /* Makes the recording of a run that was saved without one. */
 static void record(struct search *search)
 {
-    struct sim_options options = search->options;
+    struct sim_run_options options = search->options;
     options.seed = search->seed;
     struct sim_simulation *simulation =
-        sim_simulation_new(search->scenario, &options);
+        sim_simulation_new_run(search->scenario, &options);
     while (sim_simulation_advance(simulation, UINT64_MAX) ==
            SIM_VERDICT_RUNNING) {
     }
@@ -152,8 +153,8 @@ static void record(struct search *search)
 }
 
 void inevitability_find(const struct sim_scenario *scenario,
-                        const struct sim_options *options,
-                        const struct sim_result *result, uint64_t steps,
+                        const struct sim_run_options *options,
+                        const struct sim_run_result *result, uint64_t steps,
                         struct inevitability *inevitability)
 {
     struct failure failure;

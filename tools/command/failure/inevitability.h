@@ -25,8 +25,8 @@ struct inevitability {
  * wall-clock time has no effect. `options` (with any recording) and `result`
  * are those of the failed run. An interrupt leaves `count` at 0. */
 void inevitability_find(const struct sim_scenario *scenario,
-                        const struct sim_options *options,
-                        const struct sim_result *result, uint64_t steps,
+                        const struct sim_run_options *options,
+                        const struct sim_run_result *result, uint64_t steps,
                         struct inevitability *inevitability);
 
 /* Prints each point's time and its percentage of failed runs, with a bar. */

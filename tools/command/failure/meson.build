@@ -15,6 +15,8 @@ command_sources += files(
   'isolation.c',
   'post_mortem.c',
   'regression.c',
+  'machine.c',
+  'migrate.c',
   'replay.c',
   'replay_state.c',
   'replay_text.c',

@@ -5,7 +5,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/text.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/load/node.h"
 
 #define TIMING "/needs_timing"
@@ -125,7 +125,7 @@ static void remark_skipped_fault(const struct sim_scenario *scenario,
 
 void regression_remark(const struct sim_scenario *scenario,
                        const struct runner_options *options,
-                       const struct sim_result *result,
+                       const struct sim_run_result *result,
                        struct sim_remarks *remarks)
 {
     /* The built-in Raft is only the control for another Raft's file. */

@@ -23,7 +23,7 @@ struct cJSON *regression_timing(const struct sim_recording *recording,
  * and its run has passed without showing a fix. It may repeat the run. */
 void regression_remark(const struct sim_scenario *scenario,
                        const struct runner_options *options,
-                       const struct sim_result *result,
+                       const struct sim_run_result *result,
                        struct sim_remarks *remarks);
 
 /* Returns that remark, or NULL. */

@@ -7,10 +7,12 @@
 #include "sim/base/memory.h"
 #include "sim/check/checker.h"
 #include "sim/check/checks.h"
+#include "sim/node/traits.h"
+#include "sim/run/double_check.h"
+#include "sim/scenario/scenario.h"
 #include "tools/command/cli/progress_bar.h"
 #include "tools/command/failure/failures.h"
 #include "tools/command/failure/isolation.h"
-#include "tools/command/failure/machine.h"
 #include "tools/command/failure/timeouts.h"
 #include "tools/command/guard/sanitizer.h"
 #include "tools/command/load/node.h"
@@ -52,7 +54,7 @@ static bool is_same_crash(const char *a, const char *b, char end)
 /* The files of releases up to 1.1.0 have only the message. */
 static bool is_saved_crash(const struct artifact *artifact,
                            const struct sim_node_type *type,
-                           const struct sim_result *result)
+                           const struct sim_run_result *result)
 {
     return artifact->fingerprint[0] != '\0'
                ? is_same_crash(program_fingerprint(type), artifact->fingerprint,
@@ -82,7 +84,7 @@ static enum replay_end end_of(const struct artifact *artifact,
 /* Returns whether the run could not have had the failure, whatever it did. */
 static bool is_check_off(const struct failure *failure,
                          const struct sim_node_type *type,
-                         const struct sim_result *result)
+                         const struct sim_run_result *result)
 {
     if (sanitizer_is_missing_for(failure->site)) {
         return true;
@@ -103,7 +105,7 @@ static bool is_check_off(const struct failure *failure,
  * can have the check, or NULL. */
 static const char *lack_of_evidence(const struct artifact *artifact,
                                     const struct sim_node_type *type,
-                                    const struct sim_result *result,
+                                    const struct sim_run_result *result,
                                     const struct replay *replay)
 {
     if (artifact_lacks_exemption(artifact, type)) {
@@ -121,11 +123,11 @@ static const char *lack_of_evidence(const struct artifact *artifact,
     }
     /* A step that now keeps its rule may leave the property nothing to see. */
     bool has_rule = replay->root_cause.step > 0;
-    for (uint32_t i = 0; !has_rule && i < sim_property_count(); i++) {
+    for (uint32_t i = 0; !has_rule && i < SIM_PROPERTY_COUNT; i++) {
         enum sim_property property = (enum sim_property)i;
         if (strcmp(artifact->failure.what, sim_property_name(property)) == 0 &&
-            sim_result_evaluated(result, property) == 0 &&
-            replay->has_recording && replay_diverged_at(replay) == 0) {
+            result->evaluated[property] == 0 && replay->has_recording &&
+            replay_diverged_at(replay) == 0) {
             return "UNDECIDED: the check was never evaluated";
         }
     }
@@ -133,7 +135,8 @@ static const char *lack_of_evidence(const struct artifact *artifact,
 }
 
 void replay_set_differs(const struct artifact *artifact,
-                        const struct sim_result *result, struct replay *replay)
+                        const struct sim_run_result *result,
+                        struct replay *replay)
 {
     failure_of(&replay->failure, result, true);
     replay->end = replay_end_of(&replay->failure, &artifact->failure);
@@ -170,7 +173,7 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
                 struct progress_bar *bar, struct runner_outcome *outcome,
                 struct replay *replay)
 {
-    struct sim_options *simulation = &options->simulation;
+    struct sim_run_options *simulation = &options->simulation;
     bool twice = artifact->failure.type == FAILURE_NOT_REPEATABLE;
     struct sim_recording *followed = twice ? NULL : artifact->recording;
     *replay = (struct replay){.has_recording = followed != NULL,
@@ -214,8 +217,7 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
     replay->same_hash = outcome->result.hash == artifact->hash;
     replay->is_after_hash = artifact->root_cause.step > artifact->steps;
     replay->raftsim_changed =
-        machine_has_changed(simulation->node_type, artifact->node,
-                            artifact->machine_version, artifact->scenario) &&
+        artifact_has_other_machine(artifact, simulation->node_type) &&
         (!replay->same_hash || replay->failure.type == FAILURE_NONE);
     replay->binary_changed =
         artifact_has_other_binary(artifact, simulation->node_type);

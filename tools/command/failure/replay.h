@@ -35,7 +35,7 @@ struct replay {
     bool same_hash;          /* The replay is identical to the saved run. */
     bool
         is_after_hash; /* The guilty step is in the audit, which has no hash. */
-    /* The simulated OS has another version, and the run passed or differs. */
+    /* It was saved on another machine, and the run passed or differs. */
     bool raftsim_changed;
     bool is_check_off; /* The check that failed is off for this node. */
     /* A headline that says in which way it is, if only the run shows that. */
@@ -104,7 +104,8 @@ enum exit_code replay_exit_code(const struct replay *replay,
 /* Records that a repetition of the run was different, so that the replay's
  * failure becomes FAILURE_NOT_REPEATABLE. */
 void replay_set_differs(const struct artifact *artifact,
-                        const struct sim_result *result, struct replay *replay);
+                        const struct sim_run_result *result,
+                        struct replay *replay);
 
 void replay_clear(struct replay *replay);
 

@@ -1,6 +1,7 @@
 #include "tools/command/failure/replay_state.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 
 enum replay_state replay_decide(const struct replay_facts *facts)

@@ -178,11 +178,14 @@ static void print_evidence(const struct artifact *artifact,
 {
     const struct replay_search *search = &replay->search;
     struct sim_text text = {0};
-    if (replay->raftsim_changed) {
+    if (replay->raftsim_changed && replay->same_hash) {
+        sim_text_put(&text, " The run is the same and passes, so the check of "
+                            "raftsim has changed.");
+    } else if (replay->raftsim_changed) {
         sim_text_put(&text,
-                     " The saved run no longer repeats, because raftsim has "
-                     "changed: the file is from a version that simulated "
-                     "streams, files and clocks in another way.");
+                     " The run differs from the saved one, and raftsim has "
+                     "changed: the file is from a release that simulated "
+                     "another machine.");
     } else if (replay->end == REPLAY_OUTDATED) {
         sim_text_put(&text, " The error still happens, but is only a remark.");
     }

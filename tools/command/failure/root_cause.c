@@ -14,7 +14,7 @@
 #define LEAST_TIME_US 100000u
 
 bool root_cause_is_affordable(const struct sim_scenario *scenario,
-                              const struct sim_result *result)
+                              const struct sim_run_result *result)
 {
     uint64_t time_us =
         result->time_us > LEAST_TIME_US ? result->time_us : LEAST_TIME_US;
@@ -25,7 +25,7 @@ bool root_cause_is_affordable(const struct sim_scenario *scenario,
 
 struct root_cause root_cause_find(struct sim_simulation *simulation)
 {
-    const struct sim_result *result = sim_simulation_result(simulation);
+    const struct sim_run_result *result = sim_simulation_run_result(simulation);
     struct sim_blame blame = {.rule = result->rule,
                               .led_there = result->rule != NULL};
     struct sim_why_story narrative;
@@ -48,7 +48,7 @@ struct root_cause root_cause_find(struct sim_simulation *simulation)
 }
 
 bool root_cause_is_checked(const char *rule, const struct sim_node_type *type,
-                           const struct sim_result *result)
+                           const struct sim_run_result *result)
 {
     bool sees_votes = !sim_traits_of(type).hides_vote ||
                       (result->rules_off & SIM_OFF_NO_MESSAGE_READ) == 0;

@@ -18,7 +18,7 @@ struct root_cause {
  * root_cause_find(). It extrapolates from `result`, which may have ended
  * early. */
 bool root_cause_is_affordable(const struct sim_scenario *scenario,
-                              const struct sim_result *result);
+                              const struct sim_run_result *result);
 
 /* Returns the root cause of a finished run that recorded its steps. */
 struct root_cause root_cause_find(struct sim_simulation *simulation);
@@ -26,6 +26,6 @@ struct root_cause root_cause_find(struct sim_simulation *simulation);
 /* Returns whether `rule` was checked in a run of the Raft `type` that ended
  * with `result`. If it was not, that run cannot show that the rule is kept. */
 bool root_cause_is_checked(const char *rule, const struct sim_node_type *type,
-                           const struct sim_result *result);
+                           const struct sim_run_result *result);
 
 #endif

@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/runner/draws.h"
@@ -39,7 +39,7 @@ static bool read_scenario(struct subject *subject,
 enum exit_code subject_read(struct subject *subject,
                             const struct command_line *line)
 {
-    struct sim_options *simulation = &subject->runner.simulation;
+    struct sim_run_options *simulation = &subject->runner.simulation;
     struct input_text text;
     *simulation = run_request_simulation(&subject->request);
     simulation->explain = true;

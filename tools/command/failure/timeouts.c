@@ -6,8 +6,8 @@
 
 #include "sim/node.h"
 #include "sim/node/traits.h"
-#include "sim/scenario/scenario.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/cli/command.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/shipped.h"

@@ -295,7 +295,7 @@ static _Noreturn void fail_with(const struct site *site)
     abort();
 }
 
-bool leaks_may_fail(const struct sim_result *result)
+bool leaks_may_fail(const struct sim_run_result *result)
 {
     bool breaks_only_rule = result->verdict == SIM_VERDICT_UNEXPECTED &&
                             !result->violated && result->rule != NULL &&

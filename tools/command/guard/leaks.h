@@ -9,7 +9,7 @@
 
 #include <stdbool.h>
 
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 #include "tools/command/cli/strvec.h"
 
 /* Returns whether a failure with this site is a leak. */
@@ -24,7 +24,7 @@ void leaks_seek(const char *site);
 void leaks_begin_run(void);
 
 /* Returns whether a run has come to its end without a worse failure. */
-bool leaks_may_fail(const struct sim_result *result);
+bool leaks_may_fail(const struct sim_run_result *result);
 
 /* Call it after that run was freed. If leaks are failures and the run
  * `may_fail`, a leak ends the process as a crash does, with CRASH_LEAK.

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "sim/history_formats/data.h"
 #include "sim/history_formats/fields.h"
 #include "sim/history_formats/value.h"
 

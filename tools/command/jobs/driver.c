@@ -11,6 +11,7 @@
 #include "sim/base/text.h"
 #include "sim/check/checks.h"
 #include "sim/check/survivable.h"
+#include "tools/command/cli/progress_bar.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/failure.h"
@@ -20,6 +21,7 @@
 #include "tools/command/process/crash_record.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/guide.h"
+#include "tools/command/runner/request.h"
 #include "tools/command/runner/runner.h"
 
 #define OUT_OF_MEMORY SIM_OUT_OF_MEMORY "\n"

@@ -13,9 +13,12 @@
 #include "sim/check/survivable.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/output.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/diagnosis/crash.h"
 #include "tools/command/diagnosis/diagnosis.h"
+#include "tools/command/failure/failure.h"
 #include "tools/command/failure/post_mortem.h"
+#include "tools/command/failure/replay_state.h"
 #include "tools/command/process/pool.h"
 #include "tools/command/report/remark_counts.h"
 #include "tools/command/report/samples_json.h"
@@ -169,7 +172,6 @@ void outcome_clear(struct outcome *outcome)
 #define AT(field) FIELD_AT(struct outcome, field)
 #define METRIC_AT(field) FIELD_AT(struct outcome_metrics, field)
 
-/* No row is required, because workers of older releases write fewer members. */
 static const struct field outcome_fields[] = {
     {"hash", FIELD_CHARS, AT(hash)},
     {"nodes", FIELD_NUMBER, AT(nodes)},
@@ -263,8 +265,8 @@ static bool read_failure(const cJSON *line, const char *verdict,
                    read_text(cJSON_IsObject(violation) ? violation : line,
                              "headline", LINE_SIZE));
     if (failure->id.type == FAILURE_VIOLATION) {
-        failure->stall = sim_stall_kind_read(json_text(violation, "stall"),
-                                             failure->headline);
+        failure->stall =
+            sim_stall_kind_named(json_text_or_empty(violation, "stall"));
     }
     read_rule_violations(json_member(line, "breaches"), failure);
     failure->is_survived = cJSON_IsTrue(json_member(line, "continues"));
@@ -295,7 +297,7 @@ static struct failed_run read_single_failure(const cJSON *line,
         const cJSON *violation = json_member(line, "violation");
         failed_run_set(&run.detail, read_text(violation, "text", DETAIL_SIZE));
         run.stall =
-            sim_stall_kind_read(json_text(violation, "stall"), run.headline);
+            sim_stall_kind_named(json_text_or_empty(violation, "stall"));
         return run;
     }
 
@@ -313,7 +315,6 @@ static struct failed_run read_single_failure(const cJSON *line,
     return run;
 }
 
-/* A worker of an older release has no such list, and so a single failure. */
 static void read_single_failures(const cJSON *line, struct outcome *outcome)
 {
     struct failed_run *whole = outcome->failure;
@@ -342,7 +343,7 @@ static struct replay_facts read_replay(const cJSON *item)
         .is_check_off = cJSON_IsTrue(json_member(item, "check_off")),
         .breaks_rule = json_member(item, "breaks_rule_in_step") != NULL};
     if (json_text(item, "recorded") != NULL) {
-        json_number(parted, &facts.diverged_at);
+        facts.diverged_at = json_number_or_0(parted);
     }
     return facts;
 }
@@ -379,8 +380,10 @@ static enum outcome_line read_line(const cJSON *line, struct outcome *outcome,
     if (strcmp(verdict, "interrupted") == 0) {
         return OUTCOME_UNDECIDED;
     }
-    field_rows_read(line, outcome_fields, outcome);
-    field_rows_read(line, outcome_metric_fields, &outcome->metrics);
+    if (!field_rows_read(line, outcome_fields, outcome) ||
+        !field_rows_read(line, outcome_metric_fields, &outcome->metrics)) {
+        return OUTCOME_GARBAGE;
+    }
     outcome->metrics.violated = cJSON_IsObject(json_member(line, "violation"));
     outcome->rules_off = scope_read(line).rules_off;
     outcome->replay = read_replay(json_member(line, "replay"));
@@ -534,7 +537,8 @@ struct outcome outcome_of_stop(const struct crash_record *record,
     struct failed_run *stop = sim_calloc(1, sizeof *stop);
     *stop = failed_run_new();
     failure_of(&stop->id,
-               &(struct sim_result){.verdict = SIM_VERDICT_STEP_LIMIT}, false);
+               &(struct sim_run_result){.verdict = SIM_VERDICT_STEP_LIMIT},
+               false);
     stop->id.death = DEATH_STOPPED;
     stop->steps = sim_max(sim_max(record->run_steps, record->call.step), 1);
     failed_run_set(&stop->headline, sim_strdup("A run is too long"));

@@ -13,6 +13,7 @@
 #include "tools/command/program/program.h"
 #include "tools/command/runner/batches.h"
 #include "tools/command/runner/guide.h"
+#include "tools/command/runner/request.h"
 
 /* A plan while it runs. */
 struct planner {

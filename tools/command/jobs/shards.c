@@ -1,5 +1,7 @@
 #include "tools/command/jobs/shards.h"
 
+#include <cjson/cJSON.h>
+
 #include "sim/base/json_write.h"
 
 struct shards shards_one(uint32_t shard, uint32_t count)

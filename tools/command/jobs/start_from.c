@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "tools/command/cli/options.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/process/child.h"
 

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "sim/base/text.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 

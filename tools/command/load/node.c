@@ -119,7 +119,7 @@ static struct kept_table {
     struct sim_node_type copy;
     const char *(*reason)(const struct sim_node *node); /* The adapter's own. */
     struct kept_table *next;
-} * kept_tables;
+} *kept_tables;
 
 /* An adapter's reason goes into reports, and has to stay text there. */
 static const char *plain_reason(const struct sim_node *node)

@@ -72,22 +72,6 @@ static void replace_text(struct server_copy *copy, char *text)
     }
 }
 
-static bool was_released(const struct server_copy *copy)
-{
-    struct strvec releases;
-    char *earlier = sim_format("%s/earlier", copy->folder);
-    bool was = false;
-    folder_stems(earlier, "", &releases);
-    for (size_t i = 0; i < releases.count && !was; i++) {
-        char *folder = sim_format("%s/%s", earlier, releases.items[i]);
-        was = is_in(folder, copy);
-        free(folder);
-    }
-    strvec_free(&releases);
-    free(earlier);
-    return was;
-}
-
 /* Returns the version in the file at `path`, if that is where its copy lies. */
 static struct server_copy read_copy(const char *path)
 {
@@ -123,22 +107,12 @@ struct server_copy server_copy_to_save(const char *word)
     return copy;
 }
 
-struct server_copy server_copy_needed(const char *node, const char *text,
-                                      uint64_t machine_version)
+struct server_copy server_copy_needed(const char *node, const char *text)
 {
     struct server_copy copy = read_shipped(node);
-    if (copy.name == NULL) {
-        return copy;
-    }
-
-    char *earlier =
-        sim_format("%s/earlier/machine-%" PRIu64, copy.folder, machine_version);
-    char *needed = text != NULL ? sim_strdup(text) : read_in(earlier, node);
-    bool is_current = needed != NULL && strcmp(needed, copy.text) == 0;
-    free(earlier);
-    replace_text(&copy, needed);
-    if (is_current) {
-        server_copy_clear(&copy);
+    if (copy.name != NULL) {
+        bool differs = text != NULL && strcmp(text, copy.text) != 0;
+        replace_text(&copy, differs ? sim_strdup(text) : NULL);
     }
     return copy;
 }
@@ -199,9 +173,6 @@ bool server_copy_write(const struct server_copy *copy, const char *path)
     bool good = is_in(folder, copy);
     if (good) {
         link_neighbors(copy->folder, folder);
-    }
-    if (good && was_released(copy)) {
-        consent_remember(path);
     }
     free(buffer);
     return good;

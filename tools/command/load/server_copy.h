@@ -5,9 +5,8 @@
  * the shipped folder.
  *
  * The text names commands, and may come from other people. So the user's
- * consent is taken for granted only if a release has shipped that text, or if
- * this user has saved a failure with it. servers/earlier/ has the released
- * texts that are no longer current. */
+ * consent is taken for granted only if this user has saved a failure with it.
+ */
 #ifndef TOOLS_SERVER_COPY_H
 #define TOOLS_SERVER_COPY_H
 
@@ -26,10 +25,9 @@ struct server_copy {
 struct server_copy server_copy_to_save(const char *word);
 
 /* Returns the version that a saved failure needs, if its `node` is a shipped
- * server whose file has another text now. `text` is NULL for a failure of
- * release 1.0.0, whose `machine_version` then tells which text it had. */
-struct server_copy server_copy_needed(const char *node, const char *text,
-                                      uint64_t machine_version);
+ * server whose file has another text now. A failure without a `text` takes
+ * the current file. */
+struct server_copy server_copy_needed(const char *node, const char *text);
 
 /* Returns the path that the copy has or would have, to be freed. Returns NULL
  * if the user has no store. */

@@ -21,7 +21,6 @@ static const struct option_type jobs = {.read = read_jobs,
 
 const struct option_row jobs_option[] = {
     {.name = "jobs",
-     .abbreviations = {"j"},
      .letter = 'j',
      .value = "N",
      .type = &jobs,

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/process/crash_record.h"
@@ -88,9 +89,7 @@ struct pool {
 uint32_t pool_processors(void)
 {
     long count = sysconf(_SC_NPROCESSORS_ONLN);
-    return count < 1                        ? 1
-           : count > (long)POOL_MAX_WORKERS ? POOL_MAX_WORKERS
-                                            : (uint32_t)count;
+    return count > 0 ? (uint32_t)sim_min((uint64_t)count, POOL_MAX_WORKERS) : 1;
 }
 
 uint32_t pool_afford(uint32_t workers)

@@ -9,12 +9,13 @@
 #include "tools/command/program/program.h"
 #include "tools/command/program/state.h"
 
-static const char *const keys[PROGRAM_COST_KINDS] = {
+static const char *const keys[] = {
     [PROGRAM_COST_STARTS] = "starts",
     [PROGRAM_COST_POLLS] = "polls",
     [PROGRAM_COST_LONG_STEPS] = "long_steps",
     [PROGRAM_COST_MESSAGES] = "messages",
 };
+static_assert(sizeof keys / sizeof *keys == PROGRAM_COST_KINDS);
 
 void program_cost_count(struct program_cost *cost, enum sim_input_kind input,
                         bool is_idle, uint64_t us)
@@ -76,8 +77,8 @@ struct program_cost program_cost_read(const cJSON *report)
     struct program_cost cost = {0};
     for (size_t i = 0; i < PROGRAM_COST_KINDS; i++) {
         const cJSON *part = json_member(object, keys[i]);
-        json_number(json_member(part, "steps"), &cost.steps[i]);
-        json_number(json_member(part, "wall_us"), &cost.us[i]);
+        cost.steps[i] = json_number_or_0(json_member(part, "steps"));
+        cost.us[i] = json_number_or_0(json_member(part, "wall_us"));
     }
     snprintf(cost.polls_at, sizeof cost.polls_at, "%s",
              json_text_or_empty(object, "polls_at"));

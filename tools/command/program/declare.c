@@ -8,7 +8,7 @@
 #include "sim/base/problems.h"
 #include "sim/faults/asks.h"
 #include "sim/node/node_type.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/program/internal.h"
@@ -418,7 +418,6 @@ static void take_all_keys(const struct declaration *in)
         type->permits |= SIM_PERMITS_REQUESTS_AT_ANY_NODE;
     }
     program->traits.screens_requests = is_true(in, "screens_requests");
-    program->traits.reads_since = (uint32_t)number_or_0(in, "reads_since");
     program->traits.lacks_learners =
         member(in, "learners") != NULL && !is_true(in, "learners");
     if (member(in, "offers") != NULL) {

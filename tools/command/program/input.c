@@ -1,6 +1,5 @@
 /* Writes the simulator's inputs as lines of JSON for a program, which may list
  * its abilities in a first "declaration". */
-#include "sim/base/versions.h"
 #include "sim/configuration.h"
 #include "sim/explain/blame.h"
 #include "sim/node/set_json.h"
@@ -185,16 +184,6 @@ static void put_declared(struct program_node *node,
     sim_json_put_number(line, "snapshot_keep", start->snapshot_keep);
     if (start->preempts_until_us > 0) {
         put_time(node, "preempts_until_us", start->preempts_until_us);
-    }
-    if (!sim_version_has(start->machine_version, SIM_SINCE_GO_STREAMS)) {
-        sim_json_put_bool(line, "one_stream", true);
-    }
-    if (!sim_version_has(start->machine_version,
-                         SIM_SINCE_FRESH_RANDOM_BYTES)) {
-        sim_json_put_bool(line, "draws_again", true);
-    }
-    if (start->machine_version != 0) {
-        sim_json_put_number(line, "machine_version", start->machine_version);
     }
     if (node->program->traits.storage != SIM_STORAGE_LENT) {
         put_stored_data(line, start);

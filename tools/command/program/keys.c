@@ -25,8 +25,6 @@ const struct help_line program_declaration_keys[] = {
     {"stale_reads",
      "Boolean, with `read` in `service`: a read may return any value that its "
      "key has had. An acknowledged write still has to be read in the end."},
-    {"reads_since", "Only for raftsim's own adapters: runs with a lower "
-                    "`machine_version` lack the feature `reads`."},
     {"offers", "For a kit: the list of features that its users can declare. "
                "Reports do not suggest the others."},
     {"assumes",

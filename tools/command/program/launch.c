@@ -9,7 +9,7 @@
 #include <wordexp.h>
 
 #include "sim/base/text.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/cli/adapters.h"
 #include "tools/command/cli/command.h"
 #include "tools/command/cli/file_kind.h"

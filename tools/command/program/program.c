@@ -54,14 +54,6 @@ bool program_uses_native_kit(const struct sim_node_type *type)
            launch_kind_of(program__of(type)->node_option) == LAUNCH_NATIVE;
 }
 
-/* Any command line may start that kit, so its declaration has to tell. No other
- * kit can both trace statements and run a debugger. */
-bool program_uses_python_kit(const struct sim_node_type *type)
-{
-    struct program_declared declared = program_declared(type);
-    return declared.watches && declared.debugs;
-}
-
 bool program_traces_changes(const struct sim_node_type *type)
 {
     struct program_declared declared = program_declared(type);

@@ -36,9 +36,6 @@ bool program_is_type(const struct sim_node_type *type);
 /* Returns whether it is a native server, which a *.json file describes. */
 bool program_uses_native_kit(const struct sim_node_type *type);
 
-/* Returns whether it runs behind the Python kit. `type` may be NULL. */
-bool program_uses_python_kit(const struct sim_node_type *type);
-
 /* What a program says of itself in its first output. */
 struct program_declared {
     bool stays_alive;     /* Its process can be reused. */

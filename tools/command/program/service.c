@@ -109,7 +109,8 @@ static void suspect_failing_kind(struct program_node *node,
     if (++streak->count >= SUSPECT_CALLS &&
         node->n_written >= streak->n_written + SUSPECT_CALLS) {
         program__suspect_replies(
-            node, (enum program_part)(PROGRAM_WRITES + request->way), false,
+            node, (enum program_part)(PROGRAM_WRITES + (int)request->way),
+            false,
             sim_phrase("writes work, but no %s has been answered with OK. Let "
                        "it answer as a write does.",
                        write_kind_names[request->way])

@@ -87,7 +87,7 @@ void explain_put_members(struct sim_json_writer *json, const char *path,
                          const struct inevitability *inevitability,
                          const char *repeat)
 {
-    const struct sim_result *result = &outcome->result;
+    const struct sim_run_result *result = &outcome->result;
     sim_json_put_text(json, "file", path);
     sim_json_put_seed(json, "seed", result->seed);
     sim_json_put_text(json, "verdict", result_json_verdict(result));

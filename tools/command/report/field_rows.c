@@ -9,7 +9,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "sim/check/checker.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"
@@ -57,8 +57,8 @@ static bool is_set(const struct field *row, const void *field)
 static const char *property_name(uint32_t bit)
 {
     uint32_t i = sim_lowest_bit(bit);
-    return i < sim_property_count() ? sim_property_name((enum sim_property)i)
-                                    : NULL;
+    return i < SIM_PROPERTY_COUNT ? sim_property_name((enum sim_property)i)
+                                  : NULL;
 }
 
 static void put_field(struct sim_json_writer *json, const struct field *row,

@@ -71,8 +71,8 @@ void field_rows_put_object(struct sim_json_writer *json, const char *key,
 
 /* Reads all rows, and returns false if it refuses any. The field of a missing
  * member keeps its value. The caller frees the texts in both cases. */
-bool field_rows_read(const cJSON *object, const struct field *rows,
-                     void *owner);
+[[nodiscard]] bool field_rows_read(const cJSON *object,
+                                   const struct field *rows, void *owner);
 
 /* Returns the first `mismatch` of a row in which the two differ, or NULL. */
 const char *field_rows_mismatch(const struct field *rows, const void *owner,

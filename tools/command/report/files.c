@@ -1,5 +1,7 @@
 #include "tools/command/report/files.h"
 
+#include <stdio.h>
+
 #include "tools/command/cli/option_types.h"
 
 const struct option_row report_files_rows[] = {

@@ -40,8 +40,9 @@ static char *note_of(const char *path, const char *made, const char *origin,
 /* The same for a file of another version of raftsim. */
 static char *note_of_change(const char *path, const char *made, char *command)
 {
-    return join(sim_format("raftsim has changed since %s was %s, so this is "
-                           "another run, and a pass does not show a fix.",
+    return join(sim_format("raftsim has changed since %s was %s, and imitates "
+                           "no earlier machine. So this may be another run, "
+                           "and a pass does not show a fix.",
                            input_name(path), made),
                 "search for the failure", command);
 }
@@ -52,9 +53,8 @@ char *origin_of_scenario(const struct run_request *request, const char *program,
 {
     const char *shrunk_with = scenario->shrunk_with;
     const char *node = run_request_node(request);
-    if (machine_has_changed(request->type, shrunk_with,
-                            scenario->machine_version, scenario)) {
-        return note_of_change(path, "shrunk",
+    if (machine_differs_for_scenario(scenario, request->type)) {
+        return note_of_change(path, shrunk_with != NULL ? "shrunk" : "written",
                               quoting_with_node(program, "test", NULL, node));
     }
     if (shrunk_with == NULL || node_is_builtin(shrunk_with) ||
@@ -99,8 +99,7 @@ char *origin_of_failure(const char *node, const struct sim_node_type *type,
                         const char *path, const struct artifact *artifact)
 {
     char *first = origin_of_node(node, type, program, command, path, artifact);
-    if (!machine_has_changed(type, artifact->node, artifact->machine_version,
-                             artifact->scenario)) {
+    if (!artifact_has_other_machine(artifact, type)) {
         return first;
     }
     char *second = note_of_change(

@@ -1,6 +1,6 @@
 #include "tools/command/report/points.h"
 
-uint64_t points_reached(const struct sim_result *result)
+uint64_t points_reached(const struct sim_run_result *result)
 {
     uint64_t reached = POINT_BIT(POINT_NONE);
 #define POINT(constant, text, is_reached)                                      \

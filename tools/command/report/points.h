@@ -4,7 +4,7 @@
 
 #include <stdint.h>
 
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 
 enum point {
     POINT_NONE, /* Every run has reached this one. */
@@ -17,7 +17,7 @@ enum point {
 #define POINT_BIT(point) (UINT64_C(1) << (point))
 
 /* Returns the POINT_BIT() of each point that a run has reached. */
-uint64_t points_reached(const struct sim_result *result);
+uint64_t points_reached(const struct sim_run_result *result);
 
 /* Returns words such as "a follower that catches up". */
 const char *point_text(enum point point);

@@ -1,5 +1,6 @@
 #include "tools/command/report/property_counts.h"
 
+#include <cjson/cJSON.h>
 #include <string.h>
 
 #include "sim/check/checks.h"
@@ -22,7 +23,7 @@ struct sim_phrase property_counts_describe(const struct property_counts *counts,
 void property_counts_add(struct property_counts *sum,
                          const struct property_counts *more)
 {
-    for (uint32_t i = 0; i < sim_property_count(); i++) {
+    for (uint32_t i = 0; i < SIM_PROPERTY_COUNT; i++) {
         sum->evaluated[i] += more->evaluated[i];
         sum->compared[i] += more->compared[i];
     }
@@ -34,7 +35,7 @@ void property_counts_put(struct sim_json_writer *json,
                          const struct property_counts *counts)
 {
     sim_json_open_list(json, "properties");
-    for (uint32_t i = 0; i < sim_property_count(); i++) {
+    for (uint32_t i = 0; i < SIM_PROPERTY_COUNT; i++) {
         if ((counts->listed & property_bit(i)) == 0) {
             continue;
         }
@@ -56,8 +57,10 @@ struct property_counts property_counts_read(const cJSON *object)
     JSON_FOR_EACH (item, json_member(object, "properties")) {
         enum sim_property i;
         if (sim_property_named(json_text_or_empty(item, "name"), &i)) {
-            json_number(json_member(item, "evaluated"), &counts.evaluated[i]);
-            json_number(json_member(item, "compared"), &counts.compared[i]);
+            counts.evaluated[i] =
+                json_number_or_0(json_member(item, "evaluated"));
+            counts.compared[i] =
+                json_number_or_0(json_member(item, "compared"));
             counts.listed |= property_bit(i);
             if (cJSON_IsTrue(json_member(item, "partly"))) {
                 counts.partly |= property_bit(i);

@@ -18,8 +18,8 @@
 
 /* Both masks have a bit for each enum sim_property. */
 struct property_counts {
-    uint64_t evaluated[SIM_MAX_PROPERTIES]; /* How often, by property. */
-    uint64_t compared[SIM_MAX_PROPERTIES];  /* See sim_checker_compared(). */
+    uint64_t evaluated[SIM_PROPERTY_COUNT]; /* How often, by property. */
+    uint64_t compared[SIM_PROPERTY_COUNT];  /* See sim_checker_compared(). */
     uint32_t listed; /* Mask of the properties in the runs' reports. */
     uint32_t partly; /* Mask of those that only partly test the node's code. */
 };

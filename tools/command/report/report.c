@@ -5,13 +5,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/check/checker.h"
 #include "sim/check/checks.h"
 #include "sim/coverage/relations.h"
 #include "sim/coverage/situations.h"
 #include "sim/expect/listing.h"
 #include "sim/faults/asks.h"
 #include "sim/rules/rules.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/cli/terminal.h"
@@ -63,7 +64,7 @@ static enum exit_code code_of_run(const struct report *report)
     if (report->differs) {
         return EXIT_BROKEN;
     }
-    const struct sim_result *result = &report->outcome->result;
+    const struct sim_run_result *result = &report->outcome->result;
     return result->verdict == SIM_VERDICT_RUNNING
                ? EXIT_INTERRUPTED
                : failure_exit_code(failure_type_of(result));
@@ -116,7 +117,7 @@ enum exit_code report_exit_code(const struct report *report)
                                   : code;
 }
 
-static void print_relations(const struct sim_result *result, FILE *out)
+static void print_relations(const struct sim_run_result *result, FILE *out)
 {
     if (result->log_relations != 0) {
         fputs("\n  What followers were sent\n", out);
@@ -130,7 +131,7 @@ static void print_relations(const struct sim_result *result, FILE *out)
 
 void report_print_coverage(const struct report *report, FILE *out)
 {
-    const struct sim_result *result = &report->outcome->result;
+    const struct sim_run_result *result = &report->outcome->result;
     if (!report->options->situations || !report->options->simulation.checks) {
         return;
     }
@@ -156,7 +157,7 @@ void report_print_coverage(const struct report *report, FILE *out)
 /* Returns whether the history failed, so that the last steps say nothing. */
 static bool is_of_history(const struct report *report)
 {
-    const struct sim_result *result = &report->outcome->result;
+    const struct sim_run_result *result = &report->outcome->result;
     return result->violated &&
            result->violation.property == SIM_LINEARIZABILITY &&
            code_of_run(report) == EXIT_UNEXPECTED;
@@ -212,7 +213,7 @@ void report_print_remarks(const struct sim_remarks *remarks, FILE *out)
 
 bool report_can_be_explained(const struct report *report)
 {
-    const struct sim_result *result = &report->outcome->result;
+    const struct sim_run_result *result = &report->outcome->result;
     return !report->differs && (result->violated || result->n_unmet > 0 ||
                                 result->verdict == SIM_VERDICT_CONTRACT);
 }
@@ -232,7 +233,7 @@ void report_end_verdict(const struct runner_options *options, FILE *out)
 /* Returns which limit has stopped the run, or NULL if none has. */
 static const char *limit_of(const struct report *report)
 {
-    const struct sim_result *result = &report->outcome->result;
+    const struct sim_run_result *result = &report->outcome->result;
     if (report->outcome->is_too_slow) {
         return RUNNER_TOO_SLOW;
     }
@@ -263,7 +264,7 @@ static void describe_failure_behind(const struct report *report,
 
 void report_problem(const struct report *report, char text[REPORT_PROBLEM_SIZE])
 {
-    const struct sim_result *result = &report->outcome->result;
+    const struct sim_run_result *result = &report->outcome->result;
     size_t room = REPORT_PROBLEM_SIZE;
     const struct sim_difference *difference = report->difference;
     if (failure_behind(report) != NULL) {
@@ -351,7 +352,7 @@ static void print_failure_behind(const struct report *report, FILE *out)
 
 void report_print_verdict(const struct report *report, FILE *out)
 {
-    const struct sim_result *result = &report->outcome->result;
+    const struct sim_run_result *result = &report->outcome->result;
     if (report_is_not_tested(report)) {
         char *needs = features_describe_needs(report->unmet_needs);
         terminal_print(out, TERMINAL_CAUTION, "NOT TESTED");

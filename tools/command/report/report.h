@@ -159,7 +159,7 @@ bool report_lists_as_unchecked(const struct report *report,
 
 /* Returns how many faults of the script have failed the run by not happening.
  */
-size_t report_n_missed_faults(const struct sim_result *result);
+size_t report_n_missed_faults(const struct sim_run_result *result);
 
 /* Returns "FILE:LINE" for a JSON pointer into the scenario, or "" if the file
  * does not have that value. */
@@ -201,7 +201,7 @@ void report_put_drawn(struct sim_json_writer *json,
 
 /* Returns whether clients waited for requests of `kind`: an enum sim_operation
  * such as a write, or SIM_WAITS_FOR_SESSION for opening a session. */
-bool report_has_waits(const struct sim_result *result, uint32_t kind);
+bool report_has_waits(const struct sim_run_result *result, uint32_t kind);
 
 /* Prints how two runs of one seed differ: the report's `difference`. */
 void report_print_difference(const struct report *report, unsigned width,

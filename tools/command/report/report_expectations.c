@@ -15,9 +15,9 @@
 #include "sim/base/text.h"
 #include "sim/expect/listing.h"
 #include "sim/record/timeline.h"
+#include "sim/run/simulation.h"
 #include "sim/scenario/actions.h"
-#include "sim/scenario/scenario.h"
-#include "sim/simulation.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/shipped.h"
@@ -83,7 +83,7 @@ struct sim_phrase report_place(const struct report *report, const char *pointer)
 
 /* --- faults that never happened ------------------------------------------- */
 
-size_t report_n_missed_faults(const struct sim_result *result)
+size_t report_n_missed_faults(const struct sim_run_result *result)
 {
     size_t count = 0;
     for (uint32_t i = 0; i < result->n_unmet; i++) {
@@ -154,7 +154,7 @@ static void add_remedy(struct sim_text *note, const struct report *report,
 static void list_missed_faults(const struct report *report,
                                struct sim_expectations *list)
 {
-    const struct sim_result *result = &report->outcome->result;
+    const struct sim_run_result *result = &report->outcome->result;
     uint32_t last_missed = UINT32_MAX;
     for (uint32_t i = 0; i < result->n_unmet; i++) {
         const struct sim_unmet *unmet = &result->unmet[i];

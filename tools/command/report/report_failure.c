@@ -12,7 +12,7 @@
 #include "sim/base/text.h"
 #include "sim/check/checker.h"
 #include "sim/explain/tables.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 #include "tools/command/cli/command.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
@@ -30,12 +30,12 @@ unsigned report_decimals(const struct report *report)
                : SIM_USUAL_DECIMALS;
 }
 
-static void print_headline(const struct sim_result *result, FILE *out)
+static void print_headline(const struct sim_run_result *result, FILE *out)
 {
     fputs("\n  ", out);
     terminal_print(out, TERMINAL_BAD,
                    result->headline[0] != '\0'
-                       ? sim_result_headline(result)
+                       ? result->headline
                        : "The contract between node and simulator was broken");
     fputc('\n', out);
 }
@@ -129,7 +129,7 @@ static void print_notes(FILE *out, const struct report *report)
     diagnosis_shorten_source(&diagnosis);
     diagnosis_print_statement(&diagnosis, out);
     diagnosis_print_shared(&diagnosis, out);
-    const struct sim_result *result = &report->outcome->result;
+    const struct sim_run_result *result = &report->outcome->result;
     if (report->is_short && result->verdict == SIM_VERDICT_CONTRACT &&
         result->steps > 0 && diagnosis.statement.location.text == NULL) {
         fprintf(out, "  The run ended in step %" PRIu64 ", at %s.\n",
@@ -152,7 +152,7 @@ static void print_notes(FILE *out, const struct report *report)
 
 void report_print_failure(const struct report *report, FILE *out)
 {
-    const struct sim_result *result = &report->outcome->result;
+    const struct sim_run_result *result = &report->outcome->result;
     if (result->verdict == SIM_VERDICT_CONTRACT) {
         print_headline(result, out);
         terminal_wrap(out, result->contract, INDENT, terminal_width(out));

@@ -31,7 +31,7 @@
 static void put_metrics(struct sim_json_writer *json,
                         const struct runner_outcome *outcome)
 {
-    const struct sim_result *r = &outcome->result;
+    const struct sim_run_result *r = &outcome->result;
     const struct sim_read_counts *reads = &r->read_counts;
     uint64_t wall_us = outcome->wall_us > 0 ? outcome->wall_us : 1;
     sim_json_put_number(json, "virtual_time_us", r->time_us);
@@ -115,7 +115,8 @@ static void put_longest_wait(struct sim_json_writer *json,
 }
 
 static void put_client_waits(struct sim_json_writer *json,
-                             const struct sim_result *result, uint32_t nodes)
+                             const struct sim_run_result *result,
+                             uint32_t nodes)
 {
     sim_json_open_object(json, "latencies");
     for (uint32_t kind = 0; kind < SIM_WAITS_FOR_COUNT; kind++) {
@@ -164,12 +165,12 @@ static void put_missing_features(struct sim_json_writer *json,
 
 static void put_property_counts(struct sim_json_writer *json,
                                 const struct report *report,
-                                const struct sim_result *result)
+                                const struct sim_run_result *result)
 {
     struct property_counts counts = {.listed = 0};
-    for (uint32_t i = 0; i < sim_property_count(); i++) {
+    for (uint32_t i = 0; i < SIM_PROPERTY_COUNT; i++) {
         enum sim_property property = (enum sim_property)i;
-        counts.evaluated[i] = sim_result_evaluated(result, property);
+        counts.evaluated[i] = result->evaluated[property];
         counts.compared[i] = result->compared[i];
         if (report_has_property(report, property)) {
             counts.listed |= property_bit(i);
@@ -201,7 +202,7 @@ static void put_scope(struct sim_json_writer *json, const struct report *report)
 }
 
 static void put_coverage(struct sim_json_writer *json,
-                         const struct sim_result *result)
+                         const struct sim_run_result *result)
 {
     sim_json_open_object(json, "situations");
     for (unsigned i = 0; i < SIM_SITUATION_COUNT; i++) {
@@ -240,7 +241,7 @@ static void put_failure(struct sim_json_writer *json,
 }
 
 static void put_rule_violations(struct sim_json_writer *json,
-                                const struct sim_result *result)
+                                const struct sim_run_result *result)
 {
     sim_json_open_list(json, "breaches");
     for (uint32_t i = 0; i < result->n_breaches; i++) {
@@ -348,7 +349,7 @@ static void put_run_difference(struct sim_json_writer *json,
 static void put_ending(struct sim_json_writer *json,
                        const struct report *report)
 {
-    const struct sim_result *result = &report->outcome->result;
+    const struct sim_run_result *result = &report->outcome->result;
     struct failure failure;
     if (report_exit_code(report) != EXIT_AS_EXPECTED) {
         char problem[REPORT_PROBLEM_SIZE];
@@ -427,7 +428,7 @@ void report_put_implementation(struct sim_json_writer *json,
 
 void report_print_json(const struct report *report, FILE *out)
 {
-    const struct sim_result *result = &report->outcome->result;
+    const struct sim_run_result *result = &report->outcome->result;
     struct sim_json_writer *json = &(struct sim_json_writer){.text = NULL};
     sim_json_open_object(json, NULL);
     sim_json_put_text(json, "scenario", report->path);
@@ -459,11 +460,10 @@ void report_print_json(const struct report *report, FILE *out)
     if (report->scenario->shrunk_with != NULL) {
         sim_json_put_text(json, "shrunk_with", report->scenario->shrunk_with);
     }
-    json_put_if_true(json, "raftsim_changed",
-                     machine_has_changed(report->options->simulation.node_type,
-                                         report->scenario->shrunk_with,
-                                         report->scenario->machine_version,
-                                         report->scenario));
+    json_put_if_true(
+        json, "raftsim_changed",
+        machine_differs_for_scenario(report->scenario,
+                                     report->options->simulation.node_type));
     put_missing_features(json, report);
     put_metrics(json, report->outcome);
     if (!report->options->is_brief) {

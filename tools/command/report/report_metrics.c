@@ -4,7 +4,7 @@
 
 #include "sim/clients/waits.h"
 #include "sim/node/traits.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/report/features.h"
@@ -89,7 +89,7 @@ static void print_cluster(FILE *out, const struct sim_scenario *scenario,
 }
 
 /* Prints counts of configurations, operator requests and snapshots, if any. */
-static void print_metrics_of_features(FILE *out, const struct sim_result *r)
+static void print_metrics_of_features(FILE *out, const struct sim_run_result *r)
 {
     if (r->configurations > 0) {
         print_counts(out, "members", "configuration|s", &r->configurations);
@@ -106,7 +106,7 @@ static void print_metrics_of_features(FILE *out, const struct sim_result *r)
 }
 
 /* Prints how reads were answered, and how often a server gave no answer. */
-static void print_reads(FILE *out, const struct sim_result *r)
+static void print_reads(FILE *out, const struct sim_run_result *r)
 {
     const struct sim_read_counts *reads = &r->read_counts;
     uint64_t failed = reads->refused + reads->timed_out;
@@ -129,14 +129,14 @@ static void print_reads(FILE *out, const struct sim_result *r)
     }
 }
 
-bool report_has_waits(const struct sim_result *result, uint32_t kind)
+bool report_has_waits(const struct sim_run_result *result, uint32_t kind)
 {
     return result->latencies[kind].count > 0 ||
            result->longest_without_us[kind] > 0;
 }
 
 /* Prints the latencies that clients saw, and the longest wait. */
-static void print_waits(const struct sim_result *result, FILE *out)
+static void print_waits(const struct sim_run_result *result, FILE *out)
 {
     bool any = false;
     for (uint32_t kind = 0; kind < SIM_WAITS_FOR_COUNT; kind++) {
@@ -181,7 +181,7 @@ static void print_waits(const struct sim_result *result, FILE *out)
     }
 }
 
-static void print_disk_counts(FILE *out, const struct sim_result *r)
+static void print_disk_counts(FILE *out, const struct sim_run_result *r)
 {
     bool all_well = r->write_errors + r->torn_records + r->refused_starts == 0;
     print_counts(out, "disks",
@@ -190,7 +190,7 @@ static void print_disk_counts(FILE *out, const struct sim_result *r)
                               r->refused_starts});
 }
 
-static void print_availability(FILE *out, const struct sim_result *r)
+static void print_availability(FILE *out, const struct sim_run_result *r)
 {
     print_label(out, "availability");
     fprintf(out, "%s without a leader", sim_seconds(r->leaderless_us).text);
@@ -216,7 +216,7 @@ static void print_availability(FILE *out, const struct sim_result *r)
     fputc('\n', out);
 }
 
-static void print_leaders_and_commits(FILE *out, const struct sim_result *r)
+static void print_leaders_and_commits(FILE *out, const struct sim_run_result *r)
 {
     print_label(out, "leaders");
     fprintf(out, "%s elected, ", sim_with_commas(r->elections).text);
@@ -273,7 +273,7 @@ void report_print_missing_features(const struct report *report, FILE *out)
     fputc('\n', out);
 }
 
-static void print_coverage(FILE *out, const struct sim_result *r)
+static void print_coverage(FILE *out, const struct sim_run_result *r)
 {
     uint32_t reached = 0;
     for (unsigned i = 0; i < SIM_SITUATION_COUNT; i++) {
@@ -286,7 +286,7 @@ static void print_coverage(FILE *out, const struct sim_result *r)
 
 static void print_hash_and_double_check(FILE *out, const struct report *report)
 {
-    const struct sim_result *result = &report->outcome->result;
+    const struct sim_run_result *result = &report->outcome->result;
     print_label(out, "hash");
     fprintf(out, "%016" PRIx64 "\n", result->hash);
     /* A node that gave up may have done so in another step. */
@@ -304,7 +304,7 @@ void report_print_metrics(const struct report *report, FILE *out)
 {
     const struct sim_scenario *scenario = report->scenario;
     const struct runner_outcome *outcome = report->outcome;
-    const struct sim_result *r = &outcome->result;
+    const struct sim_run_result *r = &outcome->result;
     bool shows_state =
         !sim_traits_of(report->options->simulation.node_type).hides_commits;
     print_cluster(out, scenario,

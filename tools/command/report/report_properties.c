@@ -12,7 +12,7 @@
 #include "tools/command/report/report_screen.h"
 #include "tools/command/report/scope.h"
 
-static bool is_violated(const struct sim_result *result,
+static bool is_violated(const struct sim_run_result *result,
                         enum sim_property property)
 {
     return (result->violated && result->violation.property == property) ||
@@ -22,13 +22,13 @@ static bool is_violated(const struct sim_result *result,
 static void print_property(FILE *out, const struct report *report,
                            enum sim_property property)
 {
-    const struct sim_result *result = &report->outcome->result;
+    const struct sim_run_result *result = &report->outcome->result;
     const char *hidden =
         sim_property_hidden(property, report->options->simulation.node_type);
     const char *limit =
         scope_limit(property, report->options->simulation.node_type, result);
     bool violated = is_violated(result, property);
-    uint64_t evaluated = sim_result_evaluated(result, property);
+    uint64_t evaluated = result->evaluated[property];
     fputs("    ", out);
     if (violated) {
         terminal_print(out, TERMINAL_BAD, "violated");
@@ -106,7 +106,7 @@ static void print_table(FILE *out, const struct report *report)
 {
     fprintf(out, "\n  %-*s%s\n", PROPERTY_HEADING_WIDTH + 12, "property",
             "compared");
-    for (unsigned i = 0; i < sim_property_count(); i++) {
+    for (unsigned i = 0; i < SIM_PROPERTY_COUNT; i++) {
         if (report_has_property(report, (enum sim_property)i)) {
             print_property(out, report, (enum sim_property)i);
         }
@@ -166,13 +166,13 @@ static const struct {
 static enum standing standing_of(const struct report *report,
                                  enum sim_property property)
 {
-    const struct sim_result *result = &report->outcome->result;
+    const struct sim_run_result *result = &report->outcome->result;
     const struct sim_node_type *type = report->options->simulation.node_type;
     if (is_violated(result, property)) {
         return VIOLATED;
     }
     if (sim_property_hidden(property, type) != NULL ||
-        sim_result_evaluated(result, property) == 0) {
+        result->evaluated[property] == 0) {
         return NOT_CHECKED;
     }
     return scope_limit(property, type, result) != NULL ? HELD_IN_PART : HELD;
@@ -181,7 +181,7 @@ static enum standing standing_of(const struct report *report,
 static void print_main_property(FILE *out, const struct report *report,
                                 enum sim_property property)
 {
-    const struct sim_result *result = &report->outcome->result;
+    const struct sim_run_result *result = &report->outcome->result;
     const struct sim_node_type *type = report->options->simulation.node_type;
     const char *hidden = sim_property_hidden(property, type);
     enum standing standing = standing_of(report, property);
@@ -209,7 +209,7 @@ static void print_main_property(FILE *out, const struct report *report,
 static void print_other_properties(FILE *out, const struct report *report)
 {
     unsigned counts[N_STANDINGS] = {0};
-    for (unsigned i = N_MAIN_PROPERTIES; i < sim_property_count(); i++) {
+    for (unsigned i = N_MAIN_PROPERTIES; i < SIM_PROPERTY_COUNT; i++) {
         if (report_has_property(report, (enum sim_property)i)) {
             counts[standing_of(report, (enum sim_property)i)]++;
         }

@@ -4,7 +4,7 @@
 
 void report_repeat_failure(struct report *report)
 {
-    const struct sim_result *result = &report->outcome->result;
+    const struct sim_run_result *result = &report->outcome->result;
     if (report->differs ||
         (!result->violated && result->verdict != SIM_VERDICT_CONTRACT)) {
         return;

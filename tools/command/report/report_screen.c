@@ -20,7 +20,7 @@
 #include "sim/explain/tables.h"
 #include "sim/faults/asks.h"
 #include "sim/node/traits.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/screenful.h"
@@ -114,7 +114,7 @@ void report_print_description(const struct report *report, FILE *out)
 
 static void end_timeline(const struct report *report)
 {
-    const struct sim_result *result = &report->outcome->result;
+    const struct sim_run_result *result = &report->outcome->result;
     struct sim_traits traits =
         sim_traits_of(report->options->simulation.node_type);
     struct sim_text text = {0};
@@ -136,7 +136,7 @@ static void end_timeline(const struct report *report)
 static void keep_events_before_failures(const struct report *report)
 {
     const struct sim_expectations *list = report->expectations;
-    const struct sim_result *result = &report->outcome->result;
+    const struct sim_run_result *result = &report->outcome->result;
     if (result->violated || result->verdict == SIM_VERDICT_CONTRACT) {
         timeline_keep_before(report->timeline, result->time_us);
     }
@@ -159,7 +159,7 @@ static void keep_events_before_failures(const struct report *report)
 
 static void print_checks(const struct report *report, FILE *out)
 {
-    const struct sim_result *result = &report->outcome->result;
+    const struct sim_run_result *result = &report->outcome->result;
     report_print_main_properties(report, out);
     fprintf(out, "  %-*s%016" PRIx64 "\n", REPORT_LABEL_WIDTH, "hash",
             result->hash);
@@ -237,7 +237,7 @@ static void print_left_out(const struct report *report, FILE *out)
 static void print_own_warnings(const struct report *report, FILE *out)
 {
     const struct sim_node_type *type = report->options->simulation.node_type;
-    const struct sim_result *result = &report->outcome->result;
+    const struct sim_run_result *result = &report->outcome->result;
     if (sim_scenario_lacks(report->scenario, type) != 0) {
         char *lacks = text_of(report_print_missing_features, report);
         char *sentence = sim_format("The node %s", lacks);

@@ -3,9 +3,9 @@
 #include "sim/base/remarks.h"
 #include "sim/check/checker.h"
 #include "sim/check/stall_kind.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 
-const char *result_json_verdict(const struct sim_result *result)
+const char *result_json_verdict(const struct sim_run_result *result)
 {
     static const char *const labels[] = {
         [SIM_VERDICT_RUNNING] = "interrupted",
@@ -19,7 +19,7 @@ const char *result_json_verdict(const struct sim_result *result)
 }
 
 void result_json_put_violation(struct sim_json_writer *json, const char *name,
-                               const struct sim_result *result)
+                               const struct sim_run_result *result)
 {
     const struct sim_violation *violation = &result->violation;
     if (!result->violated) {
@@ -37,7 +37,7 @@ void result_json_put_violation(struct sim_json_writer *json, const char *name,
     }
     sim_json_close_list(json);
     sim_json_put_text(json, "text", violation->text);
-    sim_json_put_text(json, "headline", sim_result_headline(result));
+    sim_json_put_text(json, "headline", result->headline);
     if (result->stall != SIM_STALL_UNNAMED) {
         sim_json_put_text(json, "stall", sim_stall_kind_name(result->stall));
     }
@@ -47,7 +47,7 @@ void result_json_put_violation(struct sim_json_writer *json, const char *name,
 void result_json_put_unmet(struct sim_json_writer *json, const char *name,
                            const struct runner_outcome *outcome)
 {
-    const struct sim_result *result = &outcome->result;
+    const struct sim_run_result *result = &outcome->result;
     sim_json_open_list(json, name);
     for (uint32_t i = 0; i < result->n_unmet; i++) {
         sim_json_open_object(json, NULL);

@@ -8,11 +8,11 @@
 
 /* Returns how the run ended: "as_expected", "unexpected", "interrupted",
  * "step_limit", "time_limit", or "contract" (a breach of sim/node.h). */
-const char *result_json_verdict(const struct sim_result *result);
+const char *result_json_verdict(const struct sim_run_result *result);
 
 /* Writes which property was violated, when and by which nodes, or null. */
 void result_json_put_violation(struct sim_json_writer *json, const char *name,
-                               const struct sim_result *result);
+                               const struct sim_run_result *result);
 
 /* Writes a list of the expectations that the run missed. */
 void result_json_put_unmet(struct sim_json_writer *json, const char *name,

@@ -1,5 +1,7 @@
 #include "tools/command/report/run_counts.h"
 
+#include <cjson/cJSON.h>
+
 #include "sim/base/json_write.h"
 
 const struct run_count run_counts[RUN_COUNTS] = {
@@ -9,13 +11,13 @@ const struct run_count run_counts[RUN_COUNTS] = {
 };
 
 void run_counts_put(struct sim_json_writer *json,
-                    const struct sim_result *result)
+                    const struct sim_run_result *result)
 {
 #define RUN_COUNT(constant, key, label, value)                                 \
     if (value) {                                                               \
-        _Generic((value), bool                                                 \
-                 : sim_json_put_bool, default                                  \
-                 : sim_json_put_number)(json, key, (value));                   \
+        _Generic((value),                                                      \
+            bool: sim_json_put_bool,                                           \
+            default: sim_json_put_number)(json, key, (value));                 \
     }
 #include "tools/command/report/run_counts.def"
 #undef RUN_COUNT
@@ -24,7 +26,5 @@ void run_counts_put(struct sim_json_writer *json,
 uint64_t run_counts_read(const cJSON *object, size_t index)
 {
     const cJSON *item = json_member(object, run_counts[index].key);
-    uint64_t number = cJSON_IsTrue(item) ? 1 : 0;
-    json_number(item, &number);
-    return number;
+    return cJSON_IsTrue(item) ? 1 : json_number_or_0(item);
 }

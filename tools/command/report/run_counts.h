@@ -3,7 +3,7 @@
 #ifndef TOOLS_RUN_COUNTS_H
 #define TOOLS_RUN_COUNTS_H
 
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 #include "tools/command/cli/json_tree.h"
 
 enum {
@@ -20,7 +20,7 @@ extern const struct run_count {
 
 /* Writes a run's counts into a worker's line. */
 void run_counts_put(struct sim_json_writer *json,
-                    const struct sim_result *result);
+                    const struct sim_run_result *result);
 
 /* Returns the counter `index`, a RUN_COUNT_..., from a run or report, or 0. */
 uint64_t run_counts_read(const cJSON *object, size_t index);

@@ -10,11 +10,12 @@
 /* Two numbers, and the signs " >*". */
 #define SAMPLE_SIZE (2 * MAX_DIGITS + 3)
 
-static const char *const names[SIM_SAMPLED_COUNT] = {
+static const char *const names[] = {
     [SIM_SAMPLED_TO_LEADER] = "to_leader_us",
     [SIM_SAMPLED_TO_RESPONSE] = "to_answer_us",
     [SIM_SAMPLED_LATENCY] = "latency_us",
 };
+static_assert(sizeof names / sizeof *names == SIM_SAMPLED_COUNT);
 
 /* Both write backwards from `at`, and return the new beginning. */
 static char *put_number(char *at, uint64_t number)

@@ -93,13 +93,13 @@ uint32_t scope_missing(const struct scope *scope, uint32_t lacks)
 }
 
 struct scope scope_of_run(const struct sim_node_type *type,
-                          const struct sim_result *result)
+                          const struct sim_run_result *result)
 {
     struct scope scope = scope_of(type);
     scope.untested |= result->reads == 0 && !sim_traits_of(type).lacks_service
                           ? SCOPE_READS
                           : 0u;
-    if (sim_result_evaluated(result, SIM_PROGRESS) > 0) {
+    if (result->evaluated[SIM_PROGRESS] > 0) {
         scope.untested &= ~(uint32_t)SCOPE_PROGRESS;
     }
     if (!scope_tests_state(&scope)) {
@@ -116,7 +116,7 @@ struct scope scope_of_run(const struct sim_node_type *type,
 
 const char *scope_limit(enum sim_property property,
                         const struct sim_node_type *type,
-                        const struct sim_result *result)
+                        const struct sim_run_result *result)
 {
     uint32_t untested = scope_of_run(type, result).untested;
     bool is_inferred = (untested & SCOPE_APPLY_ORDER) != 0;

@@ -9,7 +9,7 @@
 
 #include "sim/base/json_write.h"
 #include "sim/base/text.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 
 /* A run may leave these parts of a service untested. */
 enum {
@@ -53,7 +53,7 @@ static inline bool scope_tests_state(const struct scope *scope)
 
 /* Returns scope_of() plus what one run left untested, such as reads. */
 struct scope scope_of_run(const struct sim_node_type *type,
-                          const struct sim_result *result);
+                          const struct sim_run_result *result);
 
 /* Returns `lacks`, the SIM_FEATURE_... that the node does not declare, but
  * without leases if it `has_own_leases`: it only cannot switch them. */
@@ -63,7 +63,7 @@ uint32_t scope_missing(const struct scope *scope, uint32_t lacks);
  * "for its log; raftsim drops repeated commands", or NULL if fully. */
 const char *scope_limit(enum sim_property property,
                         const struct sim_node_type *type,
-                        const struct sim_result *result);
+                        const struct sim_run_result *result);
 
 /* Returns the label of the Nth untested part, from 0, or NULL: "its reads". */
 const char *scope_untested_part(const struct scope *scope, size_t number);

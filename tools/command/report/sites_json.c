@@ -33,10 +33,8 @@ struct sim_sites sites_json_read(const cJSON *report)
 {
     struct sim_sites sites = {.items = NULL};
     JSON_FOR_EACH (item, json_member(report, "sites")) {
-        uint64_t node = 0;
-        uint64_t kind = 0;
-        json_number(json_member(item, "node"), &node);
-        json_number(json_member(item, "kind"), &kind);
+        uint64_t node = json_number_or_0(json_member(item, "node"));
+        uint64_t kind = json_number_or_0(json_member(item, "kind"));
         SIM_PUSH(sites.items, sites.count, sites.capacity,
                  (struct sim_site){
                      .node = (uint32_t)node,

@@ -4,7 +4,7 @@
 #include <stdio.h>
 
 #include "sim/node/traits.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "sim/scenario/units.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/runner/values.h"

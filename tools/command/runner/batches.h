@@ -11,6 +11,7 @@
 
 #include <stdint.h>
 
+#include "sim/base/numbers.h"
 #include "tools/command/cli/seeds.h"
 
 /* A fraction of a second of work: a worker's start is nothing beside it, and
@@ -30,9 +31,7 @@ static inline struct seeds batch_seeds(uint64_t batch, uint32_t size)
     struct seeds seeds = {0, 0};
     if (batch > 0) {
         seeds.first = (batch - 1) * size + 1;
-        seeds.last = seeds.first > UINT64_MAX - (size - 1)
-                         ? UINT64_MAX
-                         : seeds.first + size - 1;
+        seeds.last = sim_saturated_sum(seeds.first, size - 1);
     }
     return seeds;
 }

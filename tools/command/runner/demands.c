@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/cli/file_kind.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/shipped.h"

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/cli/options.h"
 
 bool draws_read(const char *text, struct sim_draws *draws)

@@ -7,7 +7,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/random/prng.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/cli/output.h"
 
 /* This many of the best runs are kept as parents. */
@@ -184,7 +184,7 @@ static int compare(const void *a, const void *b)
     return one->seed < two->seed ? -1 : one->seed > two->seed ? 1 : 0;
 }
 
-static void add(struct guide *guide, const struct sim_result *result)
+static void add(struct guide *guide, const struct sim_run_result *result)
 {
     assert(guide->n_runs < GUIDE_SEEDS);
     struct guide_run *run = &guide->runs[guide->n_runs++];
@@ -195,7 +195,7 @@ static void add(struct guide *guide, const struct sim_result *result)
     }
 }
 
-void guide_learn(struct guide *guide, const struct sim_result *result)
+void guide_learn(struct guide *guide, const struct sim_run_result *result)
 {
     if (guide == NULL) {
         return;

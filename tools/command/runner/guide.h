@@ -56,6 +56,6 @@ struct sim_scenario *guide_scenario(struct guide *guide,
                                     uint64_t seed, struct run_request *request);
 
 /* Learns from the run of guide_scenario()'s last scenario, unless it failed. */
-void guide_learn(struct guide *guide, const struct sim_result *result);
+void guide_learn(struct guide *guide, const struct sim_run_result *result);
 
 #endif

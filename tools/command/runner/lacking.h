@@ -10,7 +10,7 @@
 
 #include "sim/base/text.h"
 #include "sim/node.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 
 /* What follows from a node's traits, and has no SIM_FEATURE_... to declare. */
 enum {

@@ -3,9 +3,11 @@
 #include <stdlib.h>
 
 #include "sim/base/text.h"
+#include "tools/command/cli/options.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/shipped.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/guard/guard.h"
 #include "tools/command/load/node.h"
@@ -17,9 +19,9 @@ const char *run_request_node(const struct run_request *request)
     return request->node != NULL ? request->node : NODE_BUILTIN;
 }
 
-struct sim_options run_request_simulation(const struct run_request *request)
+struct sim_run_options run_request_simulation(const struct run_request *request)
 {
-    return (struct sim_options){
+    return (struct sim_run_options){
         .seed = request->seed.value,
         .checks = !request->no_checks,
         .max_steps =

@@ -11,7 +11,7 @@
 #include <stddef.h>
 
 #include "sim/check/survivable.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 #include "tools/command/cli/command.h"
 #include "tools/command/cli/option_types.h"
 #include "tools/command/runner/draws.h"
@@ -79,7 +79,6 @@ extern const struct option_type request_node, request_without, request_draws,
 /* The options, in the order in which help pages and command lines list them. */
 static const struct option_row run_request_rows[] = {
     {.name = "seed",
-     .abbreviations = {"s", "se"},
      .letter = 's',
      .value = "N",
      OPTION_FIELD(struct run_request, seed),
@@ -114,7 +113,6 @@ static const struct option_row run_request_rows[] = {
              "[1,2], or null to remove the key. May be given several times. "
              "See 'raftsim help set'."},
     {.name = "rules",
-     .abbreviations = {"r", "ru"},
      OPTION_FIELD(struct run_request, rules),
      .forwarding = FORWARD_TO_REPRO,
      .commands = "run test sweep shrink explain view measure compare hunt",
@@ -125,7 +123,6 @@ static const struct option_row run_request_rows[] = {
          "seeds, but an implementation that follows other rules fails "
          "although it does no harm. 'raftsim test' always checks the rules."},
     {.name = "allow",
-     .abbreviations = {"a"},
      .value = "CHECK",
      .type = &request_allow,
      .offset = offsetof(struct run_request, allow),
@@ -157,7 +154,6 @@ static const struct option_row run_request_rows[] = {
              "handling this kind of message, as \"continue_at\" in a scenario "
              "does. May be given several times."},
     {.name = "portable",
-     .abbreviations = {"p"},
      OPTION_FIELD(struct run_request, portable),
      .forwarding = FORWARD_TO_REPRO,
      .commands = "run sweep shrink explain view measure",
@@ -167,7 +163,6 @@ static const struct option_row run_request_rows[] = {
              "in order for a node that assumes so, and links are not narrow "
              "for one without back pressure. Keys of --set keep their values."},
     {.name = "election-timeout",
-     .abbreviations = {"e"},
      .value = "TIME",
      .type = &request_election_timeout,
      .offset = offsetof(struct run_request, election_timeout_us),
@@ -205,7 +200,6 @@ static const struct option_row run_request_rows[] = {
              "do for each worker (default: an adapter may fill half of the "
              "machine's memory)."},
     {.name = "without",
-     .abbreviations = {"w"},
      .value = "LIST",
      .type = &request_without,
      .offset = offsetof(struct run_request, without),
@@ -220,7 +214,6 @@ static const struct option_row run_request_rows[] = {
      .help = "Check no property and record no coverage, to measure what both "
              "cost. The run and its hash stay the same."},
     {.name = "double-check",
-     .abbreviations = {"d"},
      .value = "N",
      OPTION_FIELD(struct run_request, double_check),
      .forwarding = FORWARD_TO_REPRO,
@@ -290,7 +283,6 @@ static const struct option_row run_request_rows[] = {
          "seeds of its scenario (default: as many as its rate needs to rule "
          "out chance, up to 2000; without a rate, 100)."},
     {.name = "strict",
-     .abbreviations = {"st"},
      OPTION_FIELD(struct run_request, strict),
      .commands = "run sweep merge",
      .help = "Fail if a part of a scenario tested nothing, such as a crash of "
@@ -319,7 +311,6 @@ static const struct option_row run_request_rows[] = {
      .help = "Print the trace on standard error during the run, and the whole "
              "summary after it."},
     {.name = "json",
-     .abbreviations = {"j"},
      .letter = 'j',
      OPTION_FIELD(struct run_request, json),
      .commands = "run replay",
@@ -413,7 +404,8 @@ static const struct option_row run_request_rows[] = {
 const char *run_request_node(const struct run_request *request);
 
 /* Returns options with the seed, the checks and the limits, and no others. */
-struct sim_options run_request_simulation(const struct run_request *request);
+struct sim_run_options
+run_request_simulation(const struct run_request *request);
 
 /* Loads the Raft that --node names into `*type` and `request->type`. Without
  * --node, it loads `saved`, the node of the saved failure at `path`, into

@@ -102,7 +102,7 @@ static struct strvec list_checks(void)
     strvec_add_words(&names, other_failures);
     strvec_add(&names, RULE_FOLDER_SYNCED);
     strvec_add(&names, PROGRAM_HUNG);
-    for (uint32_t i = 0; i < sim_property_count(); i++) {
+    for (uint32_t i = 0; i < SIM_PROPERTY_COUNT; i++) {
         strvec_add(&names, "%s", sim_property_name((enum sim_property)i));
     }
     for (int i = 0; i < SIM_CHECK_COUNT; i++) {

@@ -6,7 +6,7 @@
 
 #include "sim/base/json.h"
 #include "sim/base/json_write.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "sim/scenario/spellings.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/options.h"

@@ -16,6 +16,7 @@
 #include "sim/run/expectations.h"
 #include "sim/run/records.h"
 #include "sim/run/symptoms.h"
+#include "sim/simulation.h"
 #include "sim/trace/listener.h"
 #include "sim/world/monitor.h"
 #include "sim/world/sites.h"
@@ -119,7 +120,7 @@ void runner_catch_interrupt(void)
     }
 }
 
-bool runner_is_ended_by_node(const struct sim_result *result)
+bool runner_is_ended_by_node(const struct sim_run_result *result)
 {
     return result->verdict == SIM_VERDICT_CONTRACT &&
            (strcmp(result->check, "contract.step_refused_input") == 0 ||
@@ -140,7 +141,7 @@ void runner_keep_failed_nodes(void)
 static bool must_keep(struct sim_simulation *simulation)
 {
     return keeps_failed_nodes && simulation != NULL &&
-           sim_simulation_result(simulation)->verdict !=
+           sim_simulation_run_result(simulation)->verdict !=
                SIM_VERDICT_AS_EXPECTED;
 }
 
@@ -187,7 +188,7 @@ static void show_progress(struct progress_bar *bar,
     if (bar == NULL || !progress_bar_due(bar)) {
         return;
     }
-    const struct sim_result *result = sim_simulation_result(simulation);
+    const struct sim_run_result *result = sim_simulation_run_result(simulation);
     /* The checks after the "duration" take virtual time too. */
     uint64_t end_us = sim_max(result->time_us, scenario->duration_us);
     struct sim_phrase text = sim_phrase(
@@ -203,7 +204,7 @@ static void show_progress(struct progress_bar *bar,
 /* A live run points to itself, so it must not be moved. */
 struct live_run {
     struct file_sink sink;
-    struct sim_options options; /* They send the trace to that sink. */
+    struct sim_run_options options; /* They send the trace to that sink. */
     uint64_t start_us;
     struct runner_checkpoint checkpoint;
 };
@@ -249,7 +250,8 @@ static bool live_run_goes_on(const struct live_run *live,
            !program_is_refused(live->options.node_type);
 }
 
-static void live_run_end(struct live_run *live, const struct sim_result *result,
+static void live_run_end(struct live_run *live,
+                         const struct sim_run_result *result,
                          struct progress_bar *bar,
                          struct runner_outcome *outcome)
 {
@@ -330,7 +332,7 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
     guard_watch_statics(options->simulation.explain || options->finds_blame ||
                         options->verbose || options->is_replay);
     struct sim_simulation *simulation =
-        sim_simulation_new(scenario, &live.options);
+        sim_simulation_new_run(scenario, &live.options);
     if (options->is_brief && options->keeps_coverage) {
         sim_simulation_skip_waits(simulation);
     } else if (options->is_brief) {
@@ -357,14 +359,14 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
         is_stopped = is_too_slow(&options->patience, began_us, simulation);
         if (is_program && live.checkpoint.slices < CHECKPOINT_SLICES &&
             (live.checkpoint.slices == 0 ||
-             sim_simulation_result(simulation)->bytes_sent <
+             sim_simulation_run_result(simulation)->bytes_sent <
                  CHECKPOINT_BYTES)) {
             live.checkpoint.slices++;
-            live.checkpoint.hash = sim_simulation_result(simulation)->hash;
+            live.checkpoint.hash = sim_simulation_run_result(simulation)->hash;
         }
         show_progress(bar, scenario, simulation);
     }
-    live_run_end(&live, sim_simulation_result(simulation), bar, outcome);
+    live_run_end(&live, sim_simulation_run_result(simulation), bar, outcome);
     if (is_stopped) {
         outcome->is_too_slow = true;
         outcome->result.verdict = SIM_VERDICT_STEP_LIMIT;
@@ -396,13 +398,14 @@ static void advance_by(struct sim_simulation *simulation, uint64_t slices)
 
 /* Repeats a run for at most this many slices. Returns it, to be freed. */
 static struct sim_simulation *rerun(const struct sim_scenario *scenario,
-                                    struct sim_options options,
+                                    struct sim_run_options options,
                                     struct sim_trace_sink *trace,
                                     uint64_t slices)
 {
     options.trace = trace;
     guard_watch_statics(true);
-    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
+    struct sim_simulation *simulation =
+        sim_simulation_new_run(scenario, &options);
     advance_by(simulation, slices);
     return simulation;
 }
@@ -426,7 +429,7 @@ bool runner_run_twice(const struct sim_scenario *scenario,
         crash_record_own()->run_steps = sim_simulation_whereabouts(first).step;
         show_progress(bar, scenario, first);
     }
-    live_run_end(&live, sim_simulation_result(first), bar, outcome);
+    live_run_end(&live, sim_simulation_run_result(first), bar, outcome);
     bool differs = sim_double_check_differs(check) && !outcome->interrupted &&
                    outcome->trace_error == 0 &&
                    !runner_is_ended_by_node(&outcome->result);
@@ -512,7 +515,8 @@ bool runner_explain(const struct sim_scenario *scenario,
     return is_explained;
 }
 
-static bool same_end(const struct sim_result *a, const struct sim_result *b)
+static bool same_end(const struct sim_run_result *a,
+                     const struct sim_run_result *b)
 {
     return a->verdict == b->verdict && a->steps == b->steps &&
            a->hash == b->hash && a->violated == b->violated &&
@@ -524,12 +528,12 @@ bool runner_find_blame(const struct sim_scenario *scenario,
                        const struct runner_options *options,
                        struct runner_outcome *outcome)
 {
-    struct sim_options settings = options->simulation;
+    struct sim_run_options settings = options->simulation;
     settings.explain = true;
     struct sim_simulation *simulation =
         rerun(scenario, settings, NULL, UINT64_MAX);
     bool repeats =
-        same_end(&outcome->result, sim_simulation_result(simulation));
+        same_end(&outcome->result, sim_simulation_run_result(simulation));
     if (repeats) {
         find_blame(simulation, &outcome->blame);
     }
@@ -541,8 +545,8 @@ void runner_find_obstacles(const struct sim_scenario *scenario,
                            const struct runner_options *options,
                            struct runner_outcome *outcome)
 {
-    struct sim_options settings = options->simulation;
-    const struct sim_result *first = &outcome->result;
+    struct sim_run_options settings = options->simulation;
+    const struct sim_run_result *first = &outcome->result;
     bool lacks_progress =
         first->violated && first->violation.property == SIM_PROGRESS;
     if ((first->n_unmet == 0 && !lacks_progress) ||
@@ -552,7 +556,7 @@ void runner_find_obstacles(const struct sim_scenario *scenario,
     settings.explain = true;
     struct sim_simulation *simulation =
         rerun(scenario, settings, NULL, UINT64_MAX);
-    const struct sim_result *second = sim_simulation_result(simulation);
+    const struct sim_run_result *second = sim_simulation_run_result(simulation);
     if (same_end(first, second) && second->n_unmet == first->n_unmet) {
         find_obstacles(simulation, outcome);
     }
@@ -564,7 +568,7 @@ struct sim_tables runner_find_tables(const struct sim_scenario *scenario,
                                      const struct runner_outcome *outcome)
 {
     struct sim_tables tables = {.decimals = 0};
-    struct sim_options settings = options->simulation;
+    struct sim_run_options settings = options->simulation;
     if (!outcome->result.violated ||
         outcome->result.steps > RUNNER_MAX_RECORDED_STEPS) {
         return tables;
@@ -574,7 +578,7 @@ struct sim_tables runner_find_tables(const struct sim_scenario *scenario,
     struct sim_simulation *simulation = rerun(scenario, settings, NULL, 0);
     sim_simulation_keep_contents(simulation);
     advance_by(simulation, UINT64_MAX);
-    if (same_end(&outcome->result, sim_simulation_result(simulation))) {
+    if (same_end(&outcome->result, sim_simulation_run_result(simulation))) {
         tables = sim_simulation_tables(
             simulation,
             (struct sim_tables_form){SIM_TABLES_USUAL, SIM_USUAL_DECIMALS});
@@ -594,7 +598,7 @@ bool runner_prefix_differs(const struct sim_scenario *scenario,
         rerun(scenario, options->simulation, NULL, outcome->checkpoint.slices);
     bool differs =
         !runner_is_interrupted() &&
-        sim_simulation_result(simulation)->hash != outcome->checkpoint.hash;
+        sim_simulation_run_result(simulation)->hash != outcome->checkpoint.hash;
     runner_free(simulation);
     return differs;
 }
@@ -609,8 +613,8 @@ char *runner_last_steps(const struct sim_scenario *scenario,
     if (outcome->result.is_silent) {
         return NULL; /* A second run would take as long again. */
     }
-    struct sim_options settings = options->simulation;
-    const struct sim_result *first = &outcome->result;
+    struct sim_run_options settings = options->simulation;
+    const struct sim_run_result *first = &outcome->result;
     uint64_t last = first->violated ? first->violation.step : first->steps;
     settings.trace_format = SIM_TRACE_STORY;
     settings.trace_from_step = last >= steps ? last - steps + 1 : 1;
@@ -624,7 +628,7 @@ char *runner_last_steps(const struct sim_scenario *scenario,
     sim_text_put(&sink.text, kept != NULL ? kept : "");
     struct sim_simulation *simulation =
         rerun(scenario, settings, kept != NULL ? NULL : &sink.base, UINT64_MAX);
-    const struct sim_result *second = sim_simulation_result(simulation);
+    const struct sim_run_result *second = sim_simulation_run_result(simulation);
     bool unfinished = second->verdict == SIM_VERDICT_RUNNING;
     bool repeats = same_end(first, second);
     *differs = !unfinished && !repeats && !runner_is_ended_by_node(first);

@@ -12,7 +12,7 @@
 #include "sim/run/double_check.h"
 #include "sim/run/failures.h"
 #include "sim/run/samples.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 #include "tools/command/cli/progress_bar.h"
 #include "tools/command/runner/tail.h"
 
@@ -45,9 +45,9 @@ struct runner_inspector {
 };
 
 struct runner_options {
-    struct sim_options simulation; /* The runner sets its trace. */
-    const char *node;              /* The value of --node. */
-    FILE *trace;                   /* File for the trace, or NULL. */
+    struct sim_run_options simulation; /* The runner sets its trace. */
+    const char *node;                  /* The value of --node. */
+    FILE *trace;                       /* File for the trace, or NULL. */
     bool verbose;        /* Whether the trace goes to stderr as well. */
     bool numbers_steps;  /* Whether a trace in text numbers its steps. */
     bool reports_death;  /* Whether a crash prints its seed and step. */
@@ -71,7 +71,7 @@ struct runner_options {
 };
 
 struct runner_outcome {
-    struct sim_result result;
+    struct sim_run_result result;
     struct sim_failures failures; /* All that it has failed before its end. */
     uint64_t wall_us;             /* How long the run took. */
     uint64_t largest_batch; /* Most entries that a follower took at once. */
@@ -99,7 +99,7 @@ bool runner_is_interrupted(void); /* Returns whether Ctrl-C was pressed. */
 
 /* Returns whether a node ended the run: it refused its input, or is a program
  * that did not answer. That is then the failure, even if its step varies. */
-bool runner_is_ended_by_node(const struct sim_result *result);
+bool runner_is_ended_by_node(const struct sim_run_result *result);
 
 /* From now on, the nodes of a run that has not passed are never destroyed. A
  * crash in destroy() then cannot hide that run's failure. */

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "sim/base/json.h"
+#include "sim/scenario/parsed.h"
 #include "sim/scenario/ranges.h"
-#include "sim/scenario/scenario.h"
 #include "sim/scenario/spellings.h"
 #include "sim/scenario/units.h"
 #include "tools/command/cli/input.h"

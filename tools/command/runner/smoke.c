@@ -8,6 +8,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "sim/node/traits.h"
+#include "sim/simulation.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
@@ -99,7 +100,7 @@ static enum smoke_result simulate(const struct smoke_run *run,
         }
         if (!is_running) {
             /* A step that does not end says nothing against the file. */
-            return sim_simulation_result(simulation)->is_silent
+            return sim_simulation_run_result(simulation)->is_silent
                        ? SMOKE_PASSED
                        : SMOKE_INCONCLUSIVE;
         }
@@ -134,12 +135,13 @@ static int run_in_child(struct child_work *self)
         return SMOKE_REFUSED;
     }
     /* A violation would end the run early, but only the checks see a stall. */
-    const struct sim_options options = {.seed = scenario->seed,
-                                        .node_type = run->type,
-                                        .checks = run->about.part ==
-                                                  PROGRAM_LATE_REPLIES,
-                                        .max_steps = SIM_UNLIMITED};
-    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
+    const struct sim_run_options options = {.seed = scenario->seed,
+                                            .node_type = run->type,
+                                            .checks = run->about.part ==
+                                                      PROGRAM_LATE_REPLIES,
+                                            .max_steps = SIM_UNLIMITED};
+    struct sim_simulation *simulation =
+        sim_simulation_new_run(scenario, &options);
     enum smoke_result result = simulate(run, simulation);
     sim_simulation_free(simulation);
     program_end_idle_processes();
@@ -205,7 +207,7 @@ struct clients_run {
     struct idle_clients {
         char why[1024];   /* Empty unless a program is idle. */
         char lines[8192]; /* What the programs have printed last. */
-    } * found;            /* It is shared with the fork. */
+    } *found;             /* It is shared with the fork. */
 };
 
 static void add_last_lines(struct sim_text *text,
@@ -234,12 +236,13 @@ static int try_clients(struct child_work *self)
     if (scenario == NULL) {
         return SMOKE_INCONCLUSIVE;
     }
-    const struct sim_options options = {.seed = scenario->seed,
-                                        .node_type = run->type,
-                                        .checks = true,
-                                        .max_steps = SIM_UNLIMITED};
+    const struct sim_run_options options = {.seed = scenario->seed,
+                                            .node_type = run->type,
+                                            .checks = true,
+                                            .max_steps = SIM_UNLIMITED};
     program_begin_notes(run->type, true);
-    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
+    struct sim_simulation *simulation =
+        sim_simulation_new_run(scenario, &options);
     enum sim_verdict verdict = SIM_VERDICT_RUNNING;
     while (verdict == SIM_VERDICT_RUNNING &&
            sim_simulation_idle_program(simulation) != NULL) {

@@ -24,7 +24,7 @@ static void end_step(struct sim_step_watcher *watcher,
     open_text(tail)->size = 0;
 }
 
-void tail_attach(struct tail *tail, struct sim_options *options)
+void tail_attach(struct tail *tail, struct sim_run_options *options)
 {
     if (options->trace != NULL || options->watcher != NULL) {
         return;

@@ -4,7 +4,7 @@
 #define TOOLS_TAIL_H
 
 #include "sim/base/text.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 #include "sim/trace/trace.h"
 
 #define TAIL_STEPS 32u
@@ -21,7 +21,7 @@ struct tail {
 
 /* Makes the tail get the trace of a run with these options, unless they have
  * another use for it. */
-void tail_attach(struct tail *tail, struct sim_options *options);
+void tail_attach(struct tail *tail, struct sim_run_options *options);
 
 /* Returns the trace from `first_step` on, to be freed; NULL if it is not kept.
  */

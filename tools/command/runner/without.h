@@ -6,7 +6,7 @@
 #ifndef TOOLS_WITHOUT_H
 #define TOOLS_WITHOUT_H
 
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 
 bool without_is_list(const char *text); /* Checks the syntax of a list. */
 

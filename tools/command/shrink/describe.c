@@ -10,7 +10,7 @@
 
 #include "sim/node/traits.h"
 #include "sim/scenario/action_table.h"
-#include "sim/scenario/version.h"
+#include "tools/command/failure/machine.h"
 #include "tools/command/guard/leaks.h"
 #include "tools/command/load/node.h"
 #include "tools/command/program/program.h"
@@ -317,25 +317,12 @@ static void drop_placeholders(cJSON *scenario)
     }
 }
 
-/* Records the version on which the scenario has run, if that matters. */
+/* The scenario has run on today's machine, whichever label it came with. */
 static void put_version(cJSON *scenario, const struct sim_node_type *type)
 {
-    uint64_t given = 0;
-    json_number(get(scenario, "machine_version"), &given);
-    const struct sim_scenario keys = {
-        .shrunk_with = cJSON_GetStringValue(get(scenario, "shrunk_with")),
-        .machine_version = (uint32_t)given};
-    uint32_t version = sim_version_to_record(&keys, type);
-    /* These expectations depend on the version for every kind of node. */
-    const cJSON *expect = get(scenario, "expect");
-    if (version == 0 && (cJSON_IsTrue(get(expect, "despite_faults")) ||
-                         get(expect, "progress_within") != NULL)) {
-        version = keys.machine_version;
-    }
-
     drop(scenario, "machine_version");
-    if (version != 0) {
-        cJSON_AddNumberToObject(scenario, "machine_version", version);
+    if (machine_is_labelled(type)) {
+        cJSON_AddNumberToObject(scenario, "machine_version", MACHINE_VERSION);
     }
 }
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/base/text.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/runner/lacking.h"
 #include "tools/command/shrink/shrink.h"

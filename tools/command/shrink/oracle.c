@@ -11,9 +11,9 @@
 #include "sim/base/numbers.h"
 #include "sim/check/checks.h"
 #include "sim/random/recording.h"
+#include "sim/run/simulation.h"
 #include "sim/run/symptoms.h"
-#include "sim/scenario/scenario.h"
-#include "sim/simulation.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/failure/post_mortem.h"
@@ -129,13 +129,13 @@ static struct sim_scenario *parse(const char *text,
     return scenario;
 }
 
-static struct sim_options options_of(const struct oracle *oracle, uint64_t seed,
-                                     uint64_t max_steps)
+static struct sim_run_options options_of(const struct oracle *oracle,
+                                         uint64_t seed, uint64_t max_steps)
 {
-    return (struct sim_options){.seed = seed,
-                                .node_type = oracle->node_type,
-                                .checks = true,
-                                .max_steps = max_steps};
+    return (struct sim_run_options){.seed = seed,
+                                    .node_type = oracle->node_type,
+                                    .checks = true,
+                                    .max_steps = max_steps};
 }
 
 /* --- the run that is to be shrunk ----------------------------------------- */
@@ -239,7 +239,7 @@ static void limit_hang(const struct oracle *oracle)
 
 static void measure(struct part *part, struct sim_simulation *simulation)
 {
-    const struct sim_result *end = sim_simulation_result(simulation);
+    const struct sim_run_result *end = sim_simulation_run_result(simulation);
     struct failing_run *run = &part->latest;
     run->steps = end->violated ? end->violation.step : end->steps;
     uint64_t violation_step = sim_simulation_rule_step(simulation);
@@ -256,7 +256,7 @@ static void measure(struct part *part, struct sim_simulation *simulation)
              : COST_OF_PROGRAMS + run->total_steps * COST_OF_A_PROGRAM_STEP);
 }
 
-static bool stands_still(const struct sim_result *end)
+static bool stands_still(const struct sim_run_result *end)
 {
     if (end->verdict != SIM_VERDICT_CONTRACT) {
         return false;
@@ -274,7 +274,7 @@ static void find_stall(struct sim_simulation *simulation,
     const struct sim_symptom symptom =
         sim_simulation_symptom(simulation, SIM_OBSTACLE_TO_PROGRESS);
     run->stalls =
-        symptom.stalls || stands_still(sim_simulation_result(simulation));
+        symptom.stalls || stands_still(sim_simulation_run_result(simulation));
     if (symptom.stalls) {
         run->time_us = symptom.time.from_us - symptom.waited_us;
     }
@@ -293,14 +293,15 @@ static bool run_one(struct part *part, const struct sim_scenario *scenario,
 {
     const struct oracle *oracle = &part->oracle;
     uint64_t max_steps = part->candidate.max_steps;
-    const struct sim_options options = options_of(oracle, seed, max_steps);
+    const struct sim_run_options options = options_of(oracle, seed, max_steps);
     struct failing_run *run = &part->latest;
     struct times times = {0};
     struct failure failure;
     part->runs++;
     *run = (struct failing_run){.seed = seed, .cost = COST_OF_A_RUN};
     limit_hang(oracle);
-    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
+    struct sim_simulation *simulation =
+        sim_simulation_new_run(scenario, &options);
     sim_simulation_skip_statistics(simulation);
     while (!part->base.is_dropped &&
            sim_simulation_advance(simulation, 1) == SIM_VERDICT_RUNNING) {
@@ -319,7 +320,7 @@ static bool run_one(struct part *part, const struct sim_scenario *scenario,
             run->events++;
         }
     }
-    const struct sim_result *end = sim_simulation_result(simulation);
+    const struct sim_run_result *end = sim_simulation_run_result(simulation);
     measure(part, simulation);
     find_stall(simulation, &times, run);
     snprintf(run->message, sizeof run->message, "%s", failure_message(end));
@@ -379,7 +380,8 @@ static void run_part(struct worker_task *self, const char *text, FILE *reply)
 struct recorded {
     struct worker_task base;
     struct candidate candidate;
-    struct sim_options options; /* A recording in it is older than the pool. */
+    struct sim_run_options
+        options; /* A recording in it is older than the pool. */
     uint64_t events, end_us;
     bool dies; /* Whether the event after those kills it. */
     char last_acts[LAST_ACTS_SIZE]; /* The acts of that event. */
@@ -390,14 +392,15 @@ static void run_recorded(struct worker_task *self, const char *text,
 {
     struct recorded *recorded = (struct recorded *)self;
     struct sim_scenario *scenario = parse(text, &recorded->candidate);
-    struct sim_options options = recorded->options;
+    struct sim_run_options options = recorded->options;
     struct sim_recording *own = NULL;
     if (options.recording == NULL) {
         options.recording = own = sim_recording_new();
     } else {
         sim_recording_follow(options.recording);
     }
-    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
+    struct sim_simulation *simulation =
+        sim_simulation_new_run(scenario, &options);
     sim_simulation_advance(simulation, recorded->events);
     recorded->end_us = sim_simulation_whereabouts(simulation).time_us;
     cJSON *log = script_log(options.recording);
@@ -423,9 +426,10 @@ static void run_for_timing(struct worker_task *self, const char *text,
 {
     const struct recorded *recorded = (struct recorded *)self;
     struct sim_scenario *scenario = parse(text, &recorded->candidate);
-    struct sim_options options = recorded->options;
+    struct sim_run_options options = recorded->options;
     options.recording = sim_recording_new();
-    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
+    struct sim_simulation *simulation =
+        sim_simulation_new_run(scenario, &options);
     sim_simulation_advance(simulation, recorded->events);
 
     struct root_cause root_cause =
@@ -682,7 +686,7 @@ cJSON *oracle_timing(struct oracle *oracle, const cJSON *scenario,
         !dies && run->total_steps <= RUNNER_MAX_RECORDED_STEPS;
 
     uint64_t deadline_us = oracle->deadline_us;
-    oracle->deadline_us += sim_min(TIMING_GRACE_US, UINT64_MAX - deadline_us);
+    oracle->deadline_us = sim_saturated_sum(deadline_us, TIMING_GRACE_US);
     task_pool_add(task_pool_of(oracle), &recorded->base);
     wait_for(oracle, &recorded->base);
     task_pool_drop(oracle->pool);

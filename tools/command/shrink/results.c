@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "sim/base/numbers.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/shrink/settings.h"
 
 /* The initial short wait for progress, in election timeouts. */

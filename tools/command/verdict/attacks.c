@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "sim/base/text.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/shrink/tree.h"
 

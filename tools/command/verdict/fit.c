@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/faults/asks.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/compose/quiet.h"
 #include "tools/command/runner/key_path.h"

@@ -171,7 +171,6 @@ static bool read_topic(struct test_verdict *verdict, const cJSON *item)
             return false;
         }
     }
-    json_number(json_member(item, "floor"), &verdict->required[topic]);
     for (size_t i = 0; i < RUN_COUNTS; i++) {
         verdict->counts[i][topic] = run_counts_read(item, i);
     }
@@ -192,22 +191,24 @@ static bool read_topic(struct test_verdict *verdict, const cJSON *item)
             test_verdict_omit(verdict, topic, scenario->name, OMITTED_FOR_SET);
         }
     }
-    return json_number(json_member(item, "runs"), &verdict->runs[topic]);
+    return json_optional_number(json_member(item, "floor"),
+                                &verdict->required[topic]) &&
+           json_number(json_member(item, "runs"), &verdict->runs[topic]);
 }
 
 static bool read_verdict(struct test_verdict *verdict, const cJSON *object)
 {
     const cJSON *topics = json_member(object, "topics");
-    json_number(json_member(json_member(object, "floor"), "made"),
-                &verdict->required_made);
     verdict->pairs = test_pairs_read(object);
     verdict->scope = scope_read(object);
     verdict->properties = property_counts_read(object);
-    bool good = field_rows_read(object, test_verdict_fields, verdict) &&
-                lines_read(&verdict->lines, object) &&
-                cJSON_GetArraySize(topics) > 0 &&
-                shards_read(&verdict->shards, object) &&
-                shards_present(&verdict->shards) > 0;
+    bool good =
+        field_rows_read(object, test_verdict_fields, verdict) &&
+        json_optional_number(json_member(json_member(object, "floor"), "made"),
+                             &verdict->required_made) &&
+        lines_read(&verdict->lines, object) && cJSON_GetArraySize(topics) > 0 &&
+        shards_read(&verdict->shards, object) &&
+        shards_present(&verdict->shards) > 0;
     JSON_FOR_EACH (item, topics) {
         good = good && read_topic(verdict, item);
     }

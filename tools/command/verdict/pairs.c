@@ -1,5 +1,6 @@
 #include "tools/command/verdict/pairs.h"
 
+#include <cjson/cJSON.h>
 #include <stdlib.h>
 
 #include "tools/command/compose/covering.h"
@@ -139,16 +140,16 @@ struct test_pairs test_pairs_read(const cJSON *report)
 {
     const cJSON *object = json_member(report, "pairs");
     struct test_pairs pairs = {.n_kinds = 0};
-    json_number(json_member(object, "runs_for_all"), &pairs.runs_for_all);
+    pairs.runs_for_all = json_number_or_0(json_member(object, "runs_for_all"));
     JSON_FOR_EACH (item, json_member(object, "followers")) {
         if (pairs.n_kinds < COMPOSE_MAX_KINDS) {
-            json_number(item, &pairs.followers[pairs.n_kinds++]);
+            pairs.followers[pairs.n_kinds++] = json_number_or_0(item);
         }
     }
 
     const cJSON *combinations = json_member(object, "combinations");
     size_t n_values = 0;
-    json_number(json_member(combinations, "of"), &pairs.n_combinations);
+    pairs.n_combinations = json_number_or_0(json_member(combinations, "of"));
     JSON_FOR_EACH (item, json_member(combinations, "met")) {
         if (n_values < COVERING_MAX_VALUES && cJSON_IsString(item)) {
             pairs.met[n_values++] = strtoull(item->valuestring, NULL, 16);

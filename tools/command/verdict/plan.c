@@ -6,10 +6,11 @@
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "sim/faults/asks.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/causes/baseline.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/shipped.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/compose/quiet.h"
 #include "tools/command/program/program.h"
 

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/scratch.h"

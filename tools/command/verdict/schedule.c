@@ -1,6 +1,7 @@
 #include "tools/command/verdict/schedule.h"
 
 #include <assert.h>
+#include <stdckdint.h>
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
@@ -262,10 +263,9 @@ static void deal(struct test_schedule *schedule, struct test_budget budget,
             skipped += share_of(n_dealt, all, shard, budget.shards);
         }
         slice->n_seeds =
-            skipped <= UINT64_MAX - slice->first_seed
-                ? share_of(n_dealt, all, budget.shard, budget.shards)
-                : 0;
-        slice->first_seed += skipped;
+            ckd_add(&slice->first_seed, slice->first_seed, skipped)
+                ? 0
+                : share_of(n_dealt, all, budget.shard, budget.shards);
         n_dealt += all;
     }
 }

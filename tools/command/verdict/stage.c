@@ -442,8 +442,8 @@ struct plan_item *test_stage_add(struct test_stage *stage,
     stage->can_pause = stage->can_pause && count == 1;
     struct plan_item *item = &stage->items[number];
     *item = test_item(stage->test, &source);
-    item->request.seeds.range = (struct seeds){
-        first, count - 1 > UINT64_MAX - first ? UINT64_MAX : first + count - 1};
+    item->request.seeds.range =
+        (struct seeds){first, sim_saturated_sum(first, count - 1)};
     item->request.identify = true;
     reference_prepare(&stage->test->reference, item);
     item->batch_size = 1;

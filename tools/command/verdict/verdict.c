@@ -6,7 +6,9 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "sim/check/checker.h"
+#include "tools/command/cli/strvec.h"
 
 const struct test_label test_property_labels[TEST_PROPERTY_RESULTS] = {
     [TEST_NOT_EVALUATED] = {"not_evaluated", "not evaluated", TERMINAL_PLAIN},

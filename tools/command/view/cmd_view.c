@@ -7,7 +7,6 @@
 
 static const struct option_row options[] = {
     {.name = "output",
-     .abbreviations = {"o"},
      .letter = 'o',
      .value = "PAGE",
      OPTION_FIELD(struct view, output),

@@ -45,15 +45,7 @@ if zlib.found()
     depend_files: files('page.html', 'page.css', 'cause.css') + view_modules,
     capture: true,
   )
-  view_sources = [
-    files('page.c', 'view.c'),
-    custom_target('view_page_text',
-      input: view_page,
-      output: 'view_page.c',
-      command: [find_program('../cli/embed.py'), '@INPUT@', 'page_text'],
-      capture: true,
-    ),
-  ]
+  view_sources = [files('page.c', 'page_text.c', 'view.c'), view_page]
 endif
 view_sources = [view_sources, files('cmd_view.c', 'help.c')]
 subdir('playground')

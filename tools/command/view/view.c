@@ -11,7 +11,7 @@
 #include "sim/base/text.h"
 #include "sim/explain/why.h"
 #include "sim/run/records.h"
-#include "sim/simulation.h"
+#include "sim/run/simulation.h"
 #include "tools/command/cli/atomic_file.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/output.h"

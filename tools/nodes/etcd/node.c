@@ -13,8 +13,6 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-#include "sim/base/versions.h"
-
 /* --- the half in Go ------------------------------------------------------- */
 
 /* This file is in the same folder as etcd.so. With EMBED_LIBRARY, it is a part
@@ -196,8 +194,6 @@ static struct etcd_input flatten(const struct sim_input *input)
         break;
     case SIM_INPUT_START:
         out.index = input->start.commit_index;
-        out.has_choices = sim_version_has(input->start.machine_version,
-                                          SIM_SINCE_ETCD_CHOICES);
         break;
     case SIM_INPUT_TIMER:
     case SIM_INPUT_SESSION:

@@ -41,7 +41,6 @@ struct etcd_input {
     uint64_t keep_from; /* with a snapshot: the first log index to keep */
     bool joint;         /* whether to change members by joint consensus */
     const struct sim_configuration *members; /* the requested members */
-    bool has_choices; /* at a start: ETCD_CHOICES of sim/base/versions.def */
 };
 
 /* --- for Go, which cannot pass structs with pointers: report to raftsim --- */

@@ -64,8 +64,7 @@ static char *formed_cluster_disks(void)
     if (!settings.form.is_given || source.formed_into != NULL) {
         return NULL;
     }
-    char *all = sim_format("%s %u %s", declaration_fingerprint(),
-                           machine.version, source.text);
+    char *all = sim_format("%s %s", declaration_fingerprint(), source.text);
     char *disks = forming_disks(all);
     free(all);
     return disks;
@@ -91,8 +90,6 @@ static void run_incarnation(const cJSON *start, bool *was_stopped)
     int status = 0;
     machine.node = (uint32_t)input_number(start, "node");
     machine.nodes = (uint32_t)input_number(start, "nodes");
-    uint64_t version = input_number(start, "machine_version");
-    machine.version = version != 0 ? (uint32_t)version : SIM_LATEST_VERSION;
     char *disks = formed_cluster_disks();
     if (settings.setup.others != NULL && disks == NULL &&
         machine.node <= machine.nodes && input_number(start, "life") == 1 &&

@@ -92,8 +92,7 @@ static char **environment(void)
                   : sim_format("RAFTSIM_PROGRAM=%u",
                                sim_program_at(machine.node, machine.nodes));
     *next++ = sim_strdup("HOME=/cwd");
-    if (configured_variable("PATH") == NULL &&
-        machine_has(SIM_SINCE_PATH_VARIABLE)) {
+    if (configured_variable("PATH") == NULL) {
         *next++ = sim_strdup("PATH=" PATH_FOLDER);
     }
     /* A line that reports a success has to show at once. */

@@ -10,7 +10,7 @@
 #include "sim/base/json.h"
 #include "sim/base/json_write.h"
 #include "sim/base/remarks.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/cli/file_kind.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/input.h"

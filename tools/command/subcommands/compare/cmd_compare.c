@@ -35,7 +35,6 @@ static const struct option_row option_rows[] = {
      .help = "An implementation to compare, as for 'raftsim run'. Give this "
              "option once for each implementation. See 'raftsim help nodes'."},
     {.name = "seeds",
-     .abbreviations = {"s", "se"},
      .value = "A..B",
      OPTION_FIELD(struct option_values, seeds),
      .preset = "1..10",

@@ -1,11 +1,14 @@
 /* Runs a comparison as a plan with an item for each cell. */
 #include "tools/command/subcommands/compare/compare.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
 #include "tools/command/cli/strvec.h"
+#include "tools/command/failure/failed_run.h"
+#include "tools/command/jobs/outcome.h"
 #include "tools/command/jobs/plan.h"
 #include "tools/command/report/remark_counts.h"
 #include "tools/command/runner/other_rafts.h"

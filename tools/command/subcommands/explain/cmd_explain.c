@@ -16,8 +16,8 @@
 #include "sim/faults/asks.h"
 #include "sim/node/traits.h"
 #include "sim/random/recording.h"
+#include "sim/run/simulation.h"
 #include "sim/run/symptoms.h"
-#include "sim/simulation.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"
@@ -140,7 +140,7 @@ static const struct option_row options[] = {
 static const struct program_notes *
 notes_of_finding(const struct explanation *explanation)
 {
-    const struct sim_result *result = &explanation->outcome.result;
+    const struct sim_run_result *result = &explanation->outcome.result;
     return result->violated && result->violation.property == SIM_CLIENT_PROGRAMS
                ? program_notes(explanation->subject.runner.simulation.node_type)
                : NULL;
@@ -231,7 +231,7 @@ static char *describe_rule(const struct sim_why_story *narrative,
  * that names no node is printed in both cases. */
 static void print_headline(const struct explanation *explanation, FILE *out)
 {
-    const struct sim_result *result = &explanation->outcome.result;
+    const struct sim_run_result *result = &explanation->outcome.result;
     const struct diagnosis *diagnosis = &explanation->diagnosis;
     bool has_cause = diagnosis->headline != NULL && diagnosis->led_there;
     if (result->violated || has_cause) {
@@ -239,7 +239,7 @@ static void print_headline(const struct explanation *explanation, FILE *out)
     }
     if (result->violated && (!has_cause || result->violation.n_nodes == 0)) {
         fputs("  ", out);
-        terminal_print(out, TERMINAL_BAD, sim_result_headline(result));
+        terminal_print(out, TERMINAL_BAD, result->headline);
         fputc('\n', out);
     }
     diagnosis_print_cause(diagnosis, 2, out);
@@ -281,7 +281,7 @@ static void print_last_steps(const struct explanation *explanation, FILE *out)
 
 /* An expectation adds nothing if a violation came before it was due, or if it
  * only repeats the broken rule, which is the last miss. */
-static bool has_miss_of_its_own(const struct sim_result *result)
+static bool has_miss_of_its_own(const struct sim_run_result *result)
 {
     for (uint32_t i = 0; i < result->n_unmet; i++) {
         bool is_redundant =
@@ -295,7 +295,7 @@ static bool has_miss_of_its_own(const struct sim_result *result)
 }
 
 /* Ties the words above to what --allow takes, and JSON has. */
-static void print_identifiers(const struct sim_result *result,
+static void print_identifiers(const struct sim_run_result *result,
                               const struct sim_why_story *narrative, FILE *out)
 {
     const char *rule = narrative->has_breach ? narrative->breach.rule : NULL;
@@ -313,7 +313,7 @@ static void print_identifiers(const struct sim_result *result,
 static void print_narrative(const struct explanation *explanation,
                             const struct sim_why_story *narrative, FILE *out)
 {
-    const struct sim_result *result = &explanation->outcome.result;
+    const struct sim_run_result *result = &explanation->outcome.result;
     bool is_contract = result->verdict == SIM_VERDICT_CONTRACT;
     if (result->violated || (!is_contract && result->rule != NULL)) {
         print_headline(explanation, out);
@@ -529,7 +529,7 @@ static void print_ending(const struct explanation *explanation, FILE *out)
 static void print_stall(struct explanation *explanation,
                         const struct sim_why_story *narrative, FILE *out)
 {
-    const struct sim_result *result = &explanation->outcome.result;
+    const struct sim_run_result *result = &explanation->outcome.result;
     const struct report report = report_of(explanation);
     char *rule = narrative->breach_on_path
                      ? describe_rule(narrative, result->violated, false)
@@ -603,7 +603,7 @@ static void explain_as_mermaid(const struct subject *subject,
     free(implementation);
 }
 
-static enum exit_code exit_code_of(const struct sim_result *result)
+static enum exit_code exit_code_of(const struct sim_run_result *result)
 {
     if (result->verdict == SIM_VERDICT_RUNNING) {
         return EXIT_INTERRUPTED;
@@ -620,7 +620,7 @@ static void take_tables(struct runner_inspector *base,
 {
     struct explanation *explanation =
         ((struct table_inspector *)base)->explanation;
-    const struct sim_result *result = &explanation->outcome.result;
+    const struct sim_run_result *result = &explanation->outcome.result;
     bool has_steps =
         explanation->all ||
         (result->violated &&

@@ -78,7 +78,7 @@ static void print_over_all(const struct sim_set *nodes, FILE *out)
 static void print_line(const struct sim_why_line *line,
                        const struct sim_set *nodes, FILE *out)
 {
-    char text[SIM_WHY_LINE_SIZE + 32];
+    char text[SIM_WHY_LINE_SIZE + 64];
     snprintf(text, sizeof text, "%s: %s", sim_seconds(line->time_us).text,
              line->text);
     if (line->breach) {

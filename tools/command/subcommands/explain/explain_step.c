@@ -38,7 +38,7 @@ struct examination {
 };
 
 #define EXAMINATION_OF(member)                                                 \
-    ((void *)((char *)(member)-offsetof(struct examination, member)))
+    ((void *)((char *)(member) - offsetof(struct examination, member)))
 
 static void take_lines(struct sim_trace_sink *sink, const char *text,
                        size_t size)
@@ -73,7 +73,7 @@ static void take_state(struct runner_inspector *inspector,
 }
 
 static void print_step(struct examination *self,
-                       const struct sim_result *result)
+                       const struct sim_run_result *result)
 {
     const struct subject *subject = self->subject;
     unsigned width = terminal_width(stdout);
@@ -106,7 +106,7 @@ static enum exit_code examine(struct isolated_work *work)
 {
     struct examination *self = EXAMINATION_OF(work);
     struct runner_options options = self->subject->runner;
-    struct sim_options *simulation = &options.simulation;
+    struct sim_run_options *simulation = &options.simulation;
     options.inspector = &self->inspector;
     simulation->trace = &self->sink;
     simulation->trace_from_step = self->step;

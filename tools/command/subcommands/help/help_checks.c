@@ -45,7 +45,7 @@ static void print_property(enum sim_property property,
 static void print_properties(const struct help_format *format, FILE *out)
 {
     format->heading("Properties", out);
-    for (uint32_t i = 0; i < sim_property_count(); i++) {
+    for (uint32_t i = 0; i < SIM_PROPERTY_COUNT; i++) {
         print_property((enum sim_property)i, format, out);
     }
 }

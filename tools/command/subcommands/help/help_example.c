@@ -2,16 +2,12 @@
  * Python, the files that connect them, and a template for a node. */
 #include <stdio.h>
 
+#include "tools/command/cli/embedded.h"
 #include "tools/command/cli/help.h"
-
-/* The contents of those files, embedded by the build. */
-extern const char help_example_text[], help_example_node_text[],
-    help_template_text[], help_example_c_text[], help_example_c_header_text[],
-    help_example_c_node_text[];
 
 static void print_example_c(FILE *out)
 {
-    fputs(help_example_c_text, out);
+    fputs(embedded_my_raft_c, out);
 }
 
 const struct help_page help_example_c = {
@@ -22,7 +18,7 @@ const struct help_page help_example_c = {
 
 static void print_example_c_header(FILE *out)
 {
-    fputs(help_example_c_header_text, out);
+    fputs(embedded_my_raft_h, out);
 }
 
 const struct help_page help_example_c_header = {
@@ -33,7 +29,7 @@ const struct help_page help_example_c_header = {
 
 static void print_example_c_node(FILE *out)
 {
-    fputs(help_example_c_node_text, out);
+    fputs(embedded_my_node_c, out);
 }
 
 const struct help_page help_example_c_node = {
@@ -44,12 +40,12 @@ const struct help_page help_example_c_node = {
 
 static void print_example_raft(FILE *out)
 {
-    fputs(help_example_text, out);
+    fputs(embedded_my_raft_py, out);
 }
 
 static void print_example_node(FILE *out)
 {
-    fputs(help_example_node_text, out);
+    fputs(embedded_my_node_py, out);
 }
 
 const struct help_page help_example = {
@@ -66,7 +62,7 @@ const struct help_page help_example_node = {
 
 static void print_template(FILE *out)
 {
-    fputs(help_template_text, out);
+    fputs(embedded_template, out);
 }
 
 const struct help_page help_template = {

@@ -89,10 +89,6 @@ static const struct help_line start_keys[] = {
     {"preempts_until_us",
      "Number, with `host.preempts`: until this time, by the clock of `now_us`, "
      "it may hold up threads that have no lock."},
-    {"one_stream", "`true` in older failures, for Go."},
-    {"draws_again", "The same, for the native kit."},
-    {"machine_version", "Number, in a saved failure or a shrunk scenario: the "
-                        "earlier version that raftsim's own adapters imitate."},
     {"day_us", "Number, with `calls`: the time of day is `now_us` plus this, "
                "in microseconds since 1970. A later input has it again if a "
                "fault has changed it."},

@@ -6,7 +6,7 @@
 #include <strings.h>
 
 #include "sim/base/text.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/cli/folder.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"

@@ -28,7 +28,7 @@ static const char *const other_ends[] = {"crash", "hang", "contract",
                                          "expectation", "not_repeatable"};
 
 #define OTHER_COUNT (sizeof other_ends / sizeof other_ends[0])
-#define END_COUNT (sim_property_count() + OTHER_COUNT)
+#define END_COUNT (SIM_PROPERTY_COUNT + OTHER_COUNT)
 
 /* --- lists of words ------------------------------------------------------- */
 
@@ -101,12 +101,12 @@ static void take_scenario(const char *line, struct corpus_mutant *mutant)
 
 static bool check_expected(const char *path, const char *expected)
 {
-    const char *known[SIM_MAX_PROPERTIES + OTHER_COUNT];
+    const char *known[SIM_PROPERTY_COUNT + OTHER_COUNT];
     char word[LINE_SIZE];
     for (size_t i = 0; i < END_COUNT; i++) {
-        known[i] = i < sim_property_count()
+        known[i] = i < SIM_PROPERTY_COUNT
                        ? sim_property_name((enum sim_property)i)
-                       : other_ends[i - sim_property_count()];
+                       : other_ends[i - SIM_PROPERTY_COUNT];
     }
     if (has_unknown(expected, known, END_COUNT, word)) {
         complain("%s: 'expected'", path);

@@ -35,7 +35,7 @@
 #include "tools/command/jobs/driver.h"
 #include "tools/command/subcommands/hunt/corpus.h"
 
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 
 #define HUNT_SEED_DISTANCE UINT64_C(1000000000000)
 

@@ -1,5 +1,6 @@
 #include "tools/command/subcommands/hunt/mechanical.h"
 
+#include <cjson/cJSON.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,6 +14,7 @@
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/cli/wall_clock.h"
+#include "tools/command/failure/failure.h"
 #include "tools/command/jobs/outcome.h"
 #include "tools/command/process/child.h"
 #include "tools/command/runner/request.h"

@@ -7,6 +7,7 @@
 
 #include "sim/base/text.h"
 #include "tools/command/cli/atomic_file.h"
+#include "tools/command/cli/embedded.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/option_types.h"
@@ -14,18 +15,14 @@
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/terminal.h"
 
-/* The files of tools/nodes/example/, embedded by the build. */
-extern const char help_example_c_text[], help_example_c_header_text[],
-    help_example_c_node_text[];
-
 static const struct example_file {
     const char *name, *text;
     const char *vital_line; /* What --with-bug leaves out, or NULL. */
 } files[] = {
-    {"my_raft.h", help_example_c_header_text, NULL},
-    {"my_raft.c", help_example_c_text,
+    {"my_raft.h", embedded_my_raft_h, NULL},
+    {"my_raft.c", embedded_my_raft_c,
      "        (raft->voted_for == 0 || raft->voted_for == candidate) &&\n"},
-    {"my_node.c", help_example_c_node_text, NULL},
+    {"my_node.c", embedded_my_node_c, NULL},
 };
 
 #define N_FILES (sizeof files / sizeof *files)

@@ -6,6 +6,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/runner/key_path.h"
 #include "tools/command/runner/settings.h"
 #include "tools/command/runner/values.h"

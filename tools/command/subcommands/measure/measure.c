@@ -7,11 +7,16 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/cli/input.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/failure/failed_run.h"
 #include "tools/command/failure/failure.h"
+#include "tools/command/report/remark_counts.h"
 #include "tools/command/runner/other_rafts.h"
+#include "tools/command/runner/request.h"
+#include "tools/command/statistics/statistics.h"
 
 /* With more runs than this, neighbours form one group (statistics.h). */
 #define MAX_GROUPS 1000u

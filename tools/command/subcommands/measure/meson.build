@@ -10,9 +10,3 @@ command_sources += files(
   'page.c',
   'screen.c',
 )
-command_sources += custom_target('measure_page_style',
-  input: 'page.css',
-  output: 'page_style.c',
-  command: [find_program('../../cli/embed.py'), '@INPUT@', 'measure_page_style'],
-  capture: true,
-)

@@ -6,13 +6,11 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "tools/command/cli/embedded.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/report/html.h"
 #include "tools/command/report/report.h"
 #include "tools/command/subcommands/measure/measure.h"
-
-/* The text of page.css, which the build embeds. */
-extern const char measure_page_style[];
 
 struct page {
     struct sim_text html;
@@ -73,7 +71,7 @@ static void put_head(struct page *page)
     html_add_start(&page->html, "measure");
     put_text(page, "<title>", measurement->scenario_name,
              ": raftsim measure</title>");
-    sim_text_add(&page->html, "\n<style>\n%s", measure_page_style);
+    sim_text_add(&page->html, "\n<style>\n%s", embedded_measure_style);
     for (unsigned i = 0; i < PLOT_COLOURS; i++) {
         sim_text_add(&page->html,
                      "section:has(.row%u.row:hover) .curve:not(.row%u) "

@@ -111,7 +111,7 @@ static void print_edit_warning(const struct diagnosis *diagnosis)
 static void warn_of_edits(const struct artifact *artifact,
                           const struct report *report)
 {
-    const struct sim_result *result = &report->outcome->result;
+    const struct sim_run_result *result = &report->outcome->result;
     const char *node = report->options->node;
     if (node_is_builtin(node) || launch_kind_of(node) == LAUNCH_PYTHON ||
         result->is_silent) {

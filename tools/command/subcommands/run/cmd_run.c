@@ -7,7 +7,7 @@
 
 #include "sim/base/remarks.h"
 #include "sim/base/text.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/cli/github.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/input.h"
@@ -60,7 +60,6 @@ static const struct option_row options[] = {
      .help = "Write a report as JUnit XML, with a test case for each scenario. "
              "For many seeds, use 'raftsim sweep --junit'."},
     {.name = "details",
-     .abbreviations = {"de"},
      OPTION_FIELD(struct run, details),
      .help = "Print the whole summary: the metrics, the table of all "
              "properties and, after a failure, the last steps. Unlike "

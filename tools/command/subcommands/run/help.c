@@ -79,7 +79,7 @@ static const struct help_line json[] = {
     {"guesses", "assumptions about a program, or leaks, as after 'Remark:'"},
     {"shrunk_with", "that key of the scenario, if it has it"},
     {"raftsim_changed",
-     "true if it was shrunk behind a kit, by a raftsim whose runs differ"},
+     "true if it was made for an earlier machine, so that its run may differ"},
     {"drawn", "'drew': each value by its path"},
     {"lacks, is_without", "'lacks': required, optional; with joint_consensus "
                           "for 'joint'"},

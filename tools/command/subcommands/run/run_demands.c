@@ -63,7 +63,7 @@ void run_remark_undecided(const struct run *run, const struct report *report,
                           const struct sim_expectations *expectations,
                           struct sim_remarks *remarks)
 {
-    const struct sim_result *result = &report->outcome->result;
+    const struct sim_run_result *result = &report->outcome->result;
     bool has_gone_on = result->verdict == SIM_VERDICT_UNEXPECTED &&
                        !result->violated && report->scenario->only_rule == NULL;
     if (!run->runner.simulation.checks ||

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "sim/run/double_check.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/screenful.h"

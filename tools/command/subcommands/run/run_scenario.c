@@ -263,7 +263,7 @@ static bool is_failure_of_its_own(const struct runner_outcome *outcome,
 
 static void remark_waivers(struct one_run *one)
 {
-    const struct sim_result *result = &one->outcome.result;
+    const struct sim_run_result *result = &one->outcome.result;
     for (size_t i = 0; i < one->failures->count; i++) {
         /* A sweep counts the runs that waivers end by these remarks. */
         const struct failure *id = &one->failures->items[i].id;
@@ -284,7 +284,7 @@ static void remark_waivers(struct one_run *one)
 static uint32_t check_to_survive(const struct run *run,
                                  const struct report *report)
 {
-    const struct sim_result *result = &report->outcome->result;
+    const struct sim_run_result *result = &report->outcome->result;
     return run->mode.keeps_going && !report->differs && !report->is_allowed &&
                    failure_type_of(result) == FAILURE_VIOLATION
                ? sim_survivable_mask(sim_check_named(result->check))
@@ -309,7 +309,7 @@ static struct sim_continuation failure_to_survive(const struct run *run,
  * without a feature. Its violations and broken rules still count. */
 static void excuse_misses(struct runner_outcome *outcome)
 {
-    struct sim_result *result = &outcome->result;
+    struct sim_run_result *result = &outcome->result;
     if (result->verdict == SIM_VERDICT_UNEXPECTED && !result->violated &&
         result->rule == NULL) {
         result->verdict = SIM_VERDICT_AS_EXPECTED;
@@ -367,7 +367,7 @@ static void judge_run(struct run *run, struct one_run *one,
 
 static bool wants_diagnosis(const struct run *run, const struct report *report)
 {
-    const struct sim_result *result = &report->outcome->result;
+    const struct sim_run_result *result = &report->outcome->result;
     enum failure_type type = failure_type_of(result);
     if (run->mode.diagnosis == RUN_DIAGNOSE_NOTHING || report->differs) {
         return false;
@@ -384,7 +384,7 @@ static bool wants_diagnosis(const struct run *run, const struct report *report)
 static bool repeat_for_blame(const struct run *run, struct one_run *one)
 {
     struct report *report = &one->report;
-    const struct sim_result *result = &one->outcome.result;
+    const struct sim_run_result *result = &one->outcome.result;
     if (!wants_diagnosis(run, report) ||
         (run->mode.finds_blame && !report->twice) || result->is_silent ||
         (result->steps > RUNNER_MAX_RECORDED_STEPS &&
@@ -401,7 +401,7 @@ static bool repeat_for_blame(const struct run *run, struct one_run *one)
 static void repeat_failure(const struct run *run, struct one_run *one)
 {
     struct report *report = &one->report;
-    const struct sim_result *result = &one->outcome.result;
+    const struct sim_run_result *result = &one->outcome.result;
     bool has_repeated = repeat_for_blame(run, one);
     if (run->mode.repeat == RUN_REPEAT_NEVER ||
         (run->mode.repeat == RUN_REPEAT_ONCE && has_repeated) ||

@@ -8,7 +8,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/remarks.h"
 #include "sim/base/text.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/seeds.h"
 #include "tools/command/cli/strvec.h"

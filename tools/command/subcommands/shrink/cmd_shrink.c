@@ -13,7 +13,7 @@
 #include "sim/base/text.h"
 #include "sim/check/checker.h"
 #include "sim/scenario/expand.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"
@@ -61,7 +61,6 @@ struct shrinker {
 static const struct option_row options[] = {
     {.group = run_request_rows, .offset = offsetof(struct shrinker, request)},
     {.name = "control",
-     .abbreviations = {"c", "co", "con", "cont"},
      .value = "NODE|COMMAND",
      OPTION_FIELD(struct shrinker, control),
      .hint = HINT_NODE,
@@ -69,7 +68,6 @@ static const struct option_row options[] = {
              "as for --node, or another raftsim command (default: 'builtin', "
              "unless that is what failed)."},
     {.name = "output",
-     .abbreviations = {"o"},
      .letter = 'o',
      .value = "FILE",
      OPTION_FIELD(struct shrinker, output),
@@ -293,10 +291,6 @@ static enum exit_code load_saved_failure(struct shrinker *command,
     }
     shrink_init(&command->shrink, artifact->expanded.bytes, command->seed,
                 &artifact->failure);
-    if (artifact->scenario->machine_version != 0) {
-        put(command->shrink.best.scenario, "machine_version",
-            cJSON_CreateNumber(artifact->scenario->machine_version));
-    }
     return EXIT_AS_EXPECTED;
 }
 

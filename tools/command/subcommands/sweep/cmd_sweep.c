@@ -1,6 +1,7 @@
 /* The command `raftsim sweep` runs scenarios with many seeds in parallel worker
  * processes, saves the failures, and prints and writes a report. */
 #include <inttypes.h>
+#include <stdckdint.h>
 #include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -37,7 +38,6 @@ struct option_values {
 
 static const struct option_row options[] = {
     {.name = "seeds",
-     .abbreviations = {"se"},
      .value = "A..B",
      OPTION_FIELD(struct option_values, seeds),
      .help = "Run the seeds from A to B, both included. With --start-from, "
@@ -120,7 +120,7 @@ static bool choose_seeds(struct option_values *command)
         uint64_t more = command->start.value - 1;
         if ((command->start.value == 0 && sweep->seeds.first == 0) ||
             (command->start.value > 0 &&
-             sweep->seeds.last > UINT64_MAX - more)) {
+             ckd_add(&(uint64_t){0}, sweep->seeds.last, more))) {
             return options_usage_error(
                 "sweep", "--start-from moves --seeds out of the range of "
                          "seeds, 0 to 18446744073709551615");

@@ -5,6 +5,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
+#include "sim/base/text.h"
 #include "tools/command/causes/findings.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
@@ -123,9 +124,7 @@ static void print_cause(const struct findings *findings,
             sim_count(runs, "run").text);
     if (!cause->is_allowed && !cause->is_skipped) {
         known_print_standing(cause, 4, out);
-        if (cause->example.diagnosis.led_there) {
-            diagnosis_print_statement(&cause->example.diagnosis, out);
-        }
+        diagnosis_print_blame(&cause->example.diagnosis, out);
         diagnosis_print_shared(&cause->example.diagnosis, out);
         char *identity = identity_describe(&cause->identity);
         const struct failed_run *run = &cause->example.run;

@@ -5,6 +5,7 @@
 
 #include "sim/base/bisect.h"
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 
 /* The first range that ends at `seed` or later; `count` if there is none. */
 static size_t find(const struct ranges *ranges, uint64_t seed)
@@ -58,7 +59,7 @@ uint64_t ranges_size(const struct ranges *ranges)
     uint64_t size = 0;
     for (size_t i = 0; i < ranges->count; i++) {
         uint64_t more = ranges->items[i].last - ranges->items[i].first;
-        size = more >= UINT64_MAX - size ? UINT64_MAX : size + more + 1;
+        size = sim_saturated_sum(size, sim_saturated_sum(more, 1));
     }
     return size;
 }
@@ -71,7 +72,7 @@ uint64_t ranges_multiples(const struct ranges *ranges, uint64_t divisor)
         uint64_t below = seeds->first == 0 ? 0 : (seeds->first - 1) / divisor;
         uint64_t more = seeds->last / divisor - below;
         more += seeds->first == 0 && more < UINT64_MAX ? 1 : 0;
-        size = more > UINT64_MAX - size ? UINT64_MAX : size + more;
+        size = sim_saturated_sum(size, more);
     }
     return size;
 }

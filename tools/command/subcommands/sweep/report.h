@@ -28,16 +28,13 @@ struct sweep_digest {
 };
 
 struct sweep_scenario {
-    char *path;        /* Path as the user gave it. */
-    uint64_t hash;     /* Hash of the file's bytes. */
-    char *shrunk_with; /* The --node that it was shrunk with, or NULL. */
-    /* Version of the simulated machine that it was shrunk on, or 0. This and
-     * `preempts` warn that its failure may not repeat; neither is in JSON. */
-    uint32_t machine_version;
-    bool preempts;               /* Whether the scenario preempts threads. */
-    bool ends_at_rule;           /* Whether it has the key "only_rule". */
-    struct ranges seeds_run;     /* Seeds that were run. */
-    uint32_t lacks;              /* Wanted SIM_FEATURE_ bits the node lacks. */
+    char *path;               /* Path as the user gave it. */
+    uint64_t hash;            /* Hash of the file's bytes. */
+    char *shrunk_with;        /* The --node that it was shrunk with, or NULL. */
+    uint32_t machine_version; /* Its label, or 0. It is not in JSON. */
+    bool ends_at_rule;        /* Whether it has the key "only_rule". */
+    struct ranges seeds_run;  /* Seeds that were run. */
+    uint32_t lacks;           /* Wanted SIM_FEATURE_ bits the node lacks. */
     struct failed_run *failures; /* Ordered by seed. */
     size_t n_failures, failures_capacity;
     struct sweep_digest *digests; /* Ordered by batch. */

@@ -5,7 +5,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/scratch.h"
 #include "tools/command/cli/strvec.h"
@@ -40,9 +40,8 @@ static bool read_scenario(struct sweep *sweep, uint32_t i)
         input_parse(path, text->bytes, text->size, &sweep->options.seeds.first);
     if (parsed != NULL && parsed->shrunk_with != NULL) {
         scenario->shrunk_with = sim_strdup(parsed->shrunk_with);
-        scenario->machine_version = parsed->machine_version;
-        scenario->preempts = parsed->preempts;
     }
+    scenario->machine_version = parsed != NULL ? parsed->machine_version : 0;
     scenario->ends_at_rule = parsed != NULL && parsed->only_rule != NULL;
     sweep->has_clusters |= parsed != NULL && may_have_cluster(parsed);
     sim_scenario_free(parsed);

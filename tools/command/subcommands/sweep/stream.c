@@ -11,7 +11,7 @@
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/parsed.h"
 #include "tools/command/cli/atomic_file.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/scenario_files.h"

@@ -122,8 +122,7 @@ static void print_origins(const struct sweep_report *report,
         const struct sweep_scenario *of = &report->scenarios[i];
         const struct sim_scenario keys = {.shrunk_with = of->shrunk_with,
                                           .machine_version =
-                                              of->machine_version,
-                                          .preempts = of->preempts};
+                                              of->machine_version};
         char *note = origin_of_scenario(&request, summary->program, "run",
                                         of->path, &keys);
         origin_print(note, out);

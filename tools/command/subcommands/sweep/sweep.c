@@ -13,13 +13,16 @@
 #include "tools/command/causes/tracer.h"
 #include "tools/command/cli/folder.h"
 #include "tools/command/cli/progress_bar.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/duplicates.h"
 #include "tools/command/failure/failure.h"
+#include "tools/command/jobs/driver.h"
 #include "tools/command/jobs/outcome.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/runner/batches.h"
+#include "tools/command/runner/request.h"
 #include "tools/command/runner/runner.h"
 
 /* A pause ends the runs that are under way, so the next one comes only after

@@ -204,7 +204,7 @@ static uint32_t hidden_properties(const struct sim_node_type *type)
     uint32_t hidden = 0;
     able.features = SIM_FEATURES_ALL;
     able.classify = type->classify;
-    for (uint32_t i = 0; i < sim_property_count(); i++) {
+    for (uint32_t i = 0; i < SIM_PROPERTY_COUNT; i++) {
         const char *reason = sim_property_hidden((enum sim_property)i, type);
         if (reason != NULL &&
             reason == sim_property_hidden((enum sim_property)i, &able)) {

@@ -297,10 +297,8 @@ static void show_subcommand(struct pool_client *client)
         return;
     }
     cJSON *line = parse_last_line(self->base.output.bytes);
-    uint64_t done = 0;
-    uint64_t all = 0;
-    json_number(json_member(line, "done"), &done);
-    json_number(json_member(line, "all"), &all);
+    uint64_t done = json_number_or_0(json_member(line, "done"));
+    uint64_t all = json_number_or_0(json_member(line, "all"));
     progress_bar_clear(&self->test->bar);
     progress_bar_draw(&self->bar, done, all, self->activity);
     cJSON_Delete(line);
@@ -367,8 +365,9 @@ static void shrink(struct test *test, struct finding_example *example,
         /* This stays if the command gave no result. */
         example->shrinking.is_out_of_time =
             runner_is_interrupted() || wall_clock_us() - began_us >= time_us;
-        field_rows_read(result, test_shrinking_fields, &example->shrinking);
-        if (cJSON_IsTrue(json_member(result, "smaller")) &&
+        if (field_rows_read(result, test_shrinking_fields,
+                            &example->shrinking) &&
+            cJSON_IsTrue(json_member(result, "smaller")) &&
             rename(draft, path) == 0) {
             example->shrunk = sim_strdup(path);
         }

@@ -57,7 +57,7 @@ static struct junit_case case_of_topic(const struct test_verdict *verdict,
 static void add_property_results(struct junit_suite *suite,
                                  const struct test_verdict *verdict)
 {
-    for (uint32_t i = 0; i < sim_property_count(); i++) {
+    for (uint32_t i = 0; i < SIM_PROPERTY_COUNT; i++) {
         enum test_property_result result = test_property_result(verdict, i);
         if (result != TEST_NOT_EVALUATED) {
             junit_add_property(

@@ -16,9 +16,3 @@ command_sources += files(
   'screen_topics.c',
   'unreached.c',
 )
-command_sources += custom_target('test_page_style',
-  input: 'page.css',
-  output: 'page_style.c',
-  command: [find_program('../../cli/embed.py'), '@INPUT@', 'test_page_style'],
-  capture: true,
-)

@@ -9,6 +9,7 @@
 #include "sim/check/checker.h"
 #include "tools/command/causes/findings.h"
 #include "tools/command/causes/known.h"
+#include "tools/command/cli/embedded.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failure.h"
@@ -18,9 +19,6 @@
 #include "tools/command/report/scope.h"
 #include "tools/command/subcommands/test/screen.h"
 #include "tools/command/verdict/verdict.h"
-
-/* The text of page.css, which the build embeds. */
-extern const char test_page_style[];
 
 static const char *const css_classes[] = {
     [TERMINAL_PLAIN] = "plain", [TERMINAL_GOOD] = "good",
@@ -53,7 +51,7 @@ static void add_head(struct sim_text *html, const struct test_verdict *verdict)
     struct sim_text text = {0};
     html_add_start(html, "test");
     sim_text_add(html, "<title>%s: raftsim test</title>\n<style>\n%s</style>\n",
-                 label.word, test_page_style);
+                 label.word, embedded_test_style);
     sim_text_put(html, "<header>\n<h1>");
     add_label(html, &label);
     flush_text(html, "", &end.line, "</h1>\n");
@@ -187,7 +185,7 @@ static void add_properties(struct sim_text *html,
         return;
     }
     sim_text_put(html, "<h2>Properties</h2>\n<table>\n");
-    for (uint32_t i = 0; i < sim_property_count(); i++) {
+    for (uint32_t i = 0; i < SIM_PROPERTY_COUNT; i++) {
         enum test_property_result result = test_property_result(verdict, i);
         if (result != TEST_NOT_EVALUATED) {
             struct sim_text text = {0};

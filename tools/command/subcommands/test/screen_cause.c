@@ -268,11 +268,7 @@ void test_print_cause(const struct test_verdict *verdict,
         sim_text_add(&text, "The rule %s: %s", rule, text_of_rule(rule));
         test_print_paragraph(&text, INDENT, out);
     }
-    if (diagnosis->led_there) {
-        diagnosis_print_statement(diagnosis, out);
-    } else {
-        diagnosis_print_doubt(diagnosis, out);
-    }
+    diagnosis_print_blame(diagnosis, out);
     diagnosis_print_shared(diagnosis, out);
     diagnosis_print_threads(diagnosis, false, out);
     diagnosis_print_printed(diagnosis, SIZE_MAX, out);

@@ -23,7 +23,7 @@ static void add_unchecked_properties(struct sim_text *text,
 {
     const char *before =
         "Not checked with this node ('raftsim run' says why): ";
-    for (uint32_t i = 0; i < sim_property_count(); i++) {
+    for (uint32_t i = 0; i < SIM_PROPERTY_COUNT; i++) {
         if ((verdict->unchecked >> i & 1) != 0) {
             sim_text_add(text, "%s%s", before,
                          sim_property_heading((enum sim_property)i));

@@ -23,7 +23,7 @@ static void add_names(struct sim_text *text, const struct test_verdict *verdict,
 {
     struct strvec names = {0};
     unsigned count = 0;
-    for (uint32_t i = 0; i < sim_property_count(); i++) {
+    for (uint32_t i = 0; i < SIM_PROPERTY_COUNT; i++) {
         if (test_property_result(verdict, i) == result && count++ < MAX_NAMES) {
             strvec_add(&names, "%s",
                        sim_property_heading((enum sim_property)i));
@@ -57,7 +57,7 @@ void test_print_properties(const struct test_verdict *verdict, FILE *out)
     }
     fprintf(out, "%-*s%s\n", PROPERTY_HEADING_WIDTH + RESULT_WIDTH, "property",
             "compared");
-    for (uint32_t i = 0; i < sim_property_count(); i++) {
+    for (uint32_t i = 0; i < SIM_PROPERTY_COUNT; i++) {
         enum test_property_result result = test_property_result(verdict, i);
         const struct test_label *label = &test_property_labels[result];
         if (result != TEST_NOT_EVALUATED) {

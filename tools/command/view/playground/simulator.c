@@ -13,9 +13,9 @@
 #include "sim/builtin/raft_node.h"
 #include "sim/explain/why.h"
 #include "sim/run/records.h"
-#include "sim/scenario/scenario.h"
+#include "sim/run/simulation.h"
+#include "sim/scenario/parsed.h"
 #include "sim/scenario/spellings.h"
-#include "sim/simulation.h"
 #include "tools/command/report/explain_json.h"
 
 /* Exports a function to the page's JavaScript. */
@@ -97,13 +97,13 @@ size_t EXPORT(play_open)(size_t size)
         return play.output.size;
     }
     free_run();
-    struct sim_options options = {.seed = scenario->seed,
-                                  .node_type = &sim_raft_node_type,
-                                  .checks = true,
-                                  .explain = true,
-                                  .max_steps = SIM_UNLIMITED};
+    struct sim_run_options options = {.seed = scenario->seed,
+                                      .node_type = &sim_raft_node_type,
+                                      .checks = true,
+                                      .explain = true,
+                                      .max_steps = SIM_UNLIMITED};
     play.scenario = scenario;
-    play.simulation = sim_simulation_new(scenario, &options);
+    play.simulation = sim_simulation_new_run(scenario, &options);
     return 0;
 }
 
@@ -117,7 +117,7 @@ void EXPORT(play_run)(double until_us)
     }
 }
 
-static void put_failure_explanation(const struct sim_result *result)
+static void put_failure_explanation(const struct sim_run_result *result)
 {
     struct runner_outcome *outcome = calloc(1, sizeof *outcome);
     struct sim_why_story narrative;
@@ -145,7 +145,8 @@ static void put_failure_explanation(const struct sim_result *result)
 /* Outputs the run so far as JSON (events, timers, hash); returns the size. */
 size_t EXPORT(play_data)(void)
 {
-    const struct sim_result *result = sim_simulation_result(play.simulation);
+    const struct sim_run_result *result =
+        sim_simulation_run_result(play.simulation);
     struct sim_json_writer *json = &play.output;
     char hash[20];
     sim_json_rewind(json);

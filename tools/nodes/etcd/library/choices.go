@@ -4,8 +4,7 @@ package main
 
 import "math/rand"
 
-// choices are drawn anew at each start of a node. A failure of machine_version 6 or less has the
-// zero value.
+// choices are drawn anew at each start of a node.
 type choices struct {
 	maxCommittedBytes  uint64 // MaxCommittedSizePerReady, or 0 for no limit
 	reportsUnreachable bool   // whether to call ReportUnreachable for a silent follower

@@ -155,7 +155,7 @@ func (n *node) triesOverlap(changes []ConfChangeSingle) bool {
 		n.overlapping, n.overlaps = changes, 0
 	}
 	n.overlaps++
-	return n.hasChoices && n.overlaps&(n.overlaps-1) == 0
+	return n.overlaps&(n.overlaps-1) == 0
 }
 
 // membersAfter returns the members after one change.

@@ -44,9 +44,6 @@ type node struct {
 	overlapping []ConfChangeSingle // the latest request that has overlapped an earlier change
 	overlaps    uint64             // how often that request was made
 
-	// Whether the run has ETCD_CHOICES of sim/base/versions.def, which old failures lack.
-	hasChoices bool
-
 	maxInflightBytes uint64            // the limit on the payload in flight to one follower
 	catchUp          bool              // whether learners must catch up before they vote
 	maxReads         int               // the limit on len(reads)
@@ -161,11 +158,7 @@ func (n *node) start(commit uint64) {
 	state.Commit = n.commit
 	n.storage.SetHardState(state)
 	n.out.view.commit_index = C.uint64_t(n.commit)
-	if !n.hasChoices {
-		n.choices = choices{}
-	} else {
-		n.configureSince36()
-	}
+	n.configureSince36()
 	if n.maxCommittedBytes != 0 {
 		n.config.MaxCommittedSizePerReady = n.maxCommittedBytes
 	}
@@ -193,7 +186,6 @@ func (n *node) step(input *C.struct_etcd_input) {
 	switch input.kind {
 	case C.SIM_INPUT_START:
 		n.nextTickUs += now + 1
-		n.hasChoices = bool(input.has_choices)
 		n.start(uint64(input.index))
 	case C.SIM_INPUT_TIMER:
 		if now >= n.nextTickUs {

@@ -6,14 +6,8 @@ import (
 	"raftsim"
 )
 
-// The version of the simulated machine from which the adapter makes choices, serves reads and lets
-// writes fail. It is HASHICORP_CHOICES of sim/base/versions.def.
-const choicesSince = 7
-
 // choices are the ways to use the library for which a scenario has no key. Each node draws its own.
 type choices struct {
-	servesReads bool // whether raftsim asks for reads, so that the log can have barriers
-	failsWrites bool // whether the stores return the disk's errors to the library
 	// the most requests in flight in a pipeline; 0: the transport has no pipelines
 	pipelineDepth int
 	batchesInput  bool // the library's BatchApplyCh
@@ -27,16 +21,11 @@ type choices struct {
 const choicesKey = "choices"
 
 func drawChoices(n *raftsim.Node) choices {
-	if n.MachineVersion != 0 && n.MachineVersion < choicesSince {
-		return choices{}
-	}
 	if n.Load(choicesKey) == nil { // the library's own generator starts from n.Seed
 		n.Store(raftsim.Set(choicesKey, binary.BigEndian.AppendUint64(nil, ^n.Seed)))
 	}
 	random := rand.New(rand.NewSource(int64(binary.BigEndian.Uint64(n.Load(choicesKey)))))
 	return choices{
-		servesReads:   true,
-		failsWrites:   true,
 		pipelineDepth: []int{0, 2, 128}[random.Intn(3)], // NetworkTransport has had both limits
 		batchesInput:  random.Intn(2) == 0,
 		batchesApply:  random.Intn(2) == 0,

@@ -250,6 +250,5 @@ func main() {
 		Assumes:         []string{"first_entry", "heartbeats_apart"},
 		Storage:         "synced",
 		TakesInitial:    true,
-		ReadsSince:      choicesSince,
 	}, start)
 }

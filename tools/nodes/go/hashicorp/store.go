@@ -38,7 +38,7 @@ type store struct {
 
 	logs        map[uint64]*entry // the log entries, by index
 	first, last uint64            // the range of indexes in logs; 0 if it is empty
-	// with servesReads, by index, also after compaction: whether the entry is a no-op or a barrier
+	// by index, also after compaction: whether the entry is a no-op or a barrier
 	isInternal map[uint64]bool
 
 	snapshots map[string]*snapshot // the snapshots loaded or written since the node's start, by ID
@@ -59,9 +59,7 @@ type snapshot struct {
 func loadStore(n *raftsim.Node, chosen choices) *store {
 	s := &store{choices: chosen, node: n, writer: make(chan struct{}, 1), logs: map[uint64]*entry{},
 		snapshots: map[string]*snapshot{}}
-	if chosen.servesReads {
-		s.isInternal = map[uint64]bool{}
-	}
+	s.isInternal = map[uint64]bool{}
 	for _, key := range n.Keys(logKey) {
 		b := n.Load(key)
 		s.cacheEntry(&raft.Log{Index: uint64(parseOrZero(key[len(logKey):])), Term: binary.BigEndian.Uint64(b),
@@ -109,19 +107,11 @@ func (s *store) state() raftsim.State {
 	return state
 }
 
-// admit returns the error with which the disk refuses a write, or nil.
-func (s *store) admit() error {
-	if !s.failsWrites {
-		return nil
-	}
-	return s.node.Admit()
-}
-
 // write calls `change` under the lock, stores the changes that it returns, and waits until they are
 // durable.
 func (s *store) write(change func() []raftsim.Change) error {
 	s.writer <- struct{}{}
-	err := s.admit()
+	err := s.node.Admit()
 	if err == nil {
 		s.node.Store(change()...)
 		s.node.Sync()
@@ -177,9 +167,7 @@ func (s *store) cacheEntry(l *raft.Log) {
 	} else {
 		e.reported.Command = string(l.Data)
 	}
-	if s.servesReads {
-		s.isInternal[l.Index] = l.Type == raft.LogNoop || l.Type == raft.LogBarrier
-	}
+	s.isInternal[l.Index] = l.Type == raft.LogNoop || l.Type == raft.LogBarrier
 	if s.logs[l.Index] = e; s.first == 0 || l.Index < s.first {
 		s.first = l.Index
 	}
@@ -268,7 +256,7 @@ func (p *snapshot) Write(b []byte) (int, error) {
 // Close keeps the newer of two snapshots, as FileSnapshotStore does.
 func (p *snapshot) Close() error {
 	s := p.store
-	if err := s.admit(); err != nil {
+	if err := s.node.Admit(); err != nil {
 		return err
 	}
 	s.snapshots[p.ID()] = p

@@ -1,6 +1,7 @@
 #include "tools/nodes/native/client/clients.h"
 
 #include <assert.h>
+#include <cjson/cJSON.h>
 #include <fnmatch.h>
 #include <poll.h>
 #include <stdlib.h>

@@ -177,8 +177,7 @@ void forming_restore(const char *folder)
     }
     /* The same id means the same seed, which would repeat the disk's UUIDs. */
     size_t at = sim_min(sizeof machine.process, disk.size);
-    if (memcmp(disk.bytes, &machine.process, at) == 0 &&
-        machine_has(SIM_SINCE_FRESH_RANDOM_BYTES)) {
+    if (memcmp(disk.bytes, &machine.process, at) == 0) {
         machine.random.state = ~machine.random.state;
     }
     while (at < disk.size) {
@@ -267,10 +266,10 @@ static void write_scenario(const char *path)
                  "\"nodes\": %" PRIu32 ", \"duration\": \"%" PRIu64 "ms\", "
                  "\"raft\": {\"election_timeout\": \"%" PRIu64 "us\", "
                  "\"heartbeat_interval\": \"%" PRIu64 "us\"}, "
-                 "\"workload\": {\"clients\": 0}, \"machine_version\": %u, "
+                 "\"workload\": {\"clients\": 0}, "
                  "\"expect\": {\"progress_within\": \"never\"}}",
                  machine.nodes, (machine.nodes + 3) * turn_ms(), timeout_us,
-                 timeout_us / 4, machine.version);
+                 timeout_us / 4);
     write_real(path, &text);
     bytes_free(&text);
 }

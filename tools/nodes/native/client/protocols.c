@@ -6,6 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "sim/base/text.h"
 #include "tools/nodes/native/client/patterns.h"
 #include "tools/nodes/native/common/binary.h"
 #include "tools/nodes/native/linux/bytes.h"

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "tools/nodes/native/common/binary.h"
 #include "tools/nodes/native/common/encodings.h"
 #include "tools/nodes/native/common/incarnation.h"

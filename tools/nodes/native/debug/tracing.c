@@ -21,7 +21,7 @@ static struct {
         uint64_t value;
         char *path;
         struct call_stack stack;
-    } * items; /* The step's calls and changes of the state, in order. */
+    } *items; /* The step's calls and changes of the state, in order. */
     size_t n_items, capacity, n_calls;
     bool is_on;
 } tracing;

@@ -21,10 +21,6 @@
 
 #define GLUE_PORT 1
 
-/* The header native.h of earlier versions reads a line in pieces of this size.
- */
-#define OLD_LINE_BYTES 511u
-
 /* The entries are compared with this number of the latest commands. */
 #define KEPT_COMMANDS 16u
 
@@ -42,7 +38,6 @@ static struct {
     struct sim_text to_glue, from_glue;
     bool is_asked; /* The glue still owes a reply. */
     uint64_t from; /* First index of the latest request. */
-    bool takes_long_lines;
 
     /* The digits of the latest commands that it was given in a first
      * incarnation. */
@@ -283,9 +278,8 @@ bool glue_insists(void)
 }
 
 /* Zeros fill the number up to the line's size, if that is larger. */
-static char *ask(uint64_t from, size_t line_bytes)
+static char *ask(uint64_t from)
 {
-    static const char verb[] = "state ";
     /* A late reply may be older than what the node has done since. */
     if (glue.socket == NULL || incarnation.has_exited ||
         (glue.is_asked && !take_reply())) {
@@ -293,9 +287,7 @@ static char *ask(uint64_t from, size_t line_bytes)
     }
     glue.is_asked = true;
     glue.from = from;
-    sim_text_add(&glue.to_glue, "%s%0*llu\n", verb,
-                 (int)(sim_max(line_bytes, strlen(verb)) - strlen(verb)),
-                 (unsigned long long)from);
+    sim_text_add(&glue.to_glue, "state %llu\n", (unsigned long long)from);
     if (blocked_reader() != NULL) {
         threads_run_only(blocked_reader());
     } else {
@@ -312,7 +304,7 @@ static char *ask(uint64_t from, size_t line_bytes)
 char *glue_ask(uint64_t from)
 {
     assert(current == NULL);
-    char *reply = ask(from, 0);
+    char *reply = ask(from);
     if (reply != NULL && !glue.insists) {
         check_entries(reply);
     }
@@ -320,35 +312,6 @@ char *glue_ask(uint64_t from)
 }
 
 /* --- other lines ---------------------------------------------------------- */
-
-/* Asks for the state in a line of this size. Returns how many threads the glue
- * has started for it, or -1 if it is blocked. */
-static int count_threads_for(size_t line_bytes)
-{
-    int before = threads_next_id();
-    bool replies = blocked_reader() != NULL && glue.to_glue.size == 0 &&
-                   ask(glue.from, line_bytes) != NULL;
-    return replies ? threads_next_id() - before : -1;
-}
-
-/* The earlier header takes the newline after a full piece for a line of its
- * own, and starts a thread for that. To any other glue, both questions mean the
- * same. */
-static void check_long_line(const char *line)
-{
-    size_t n_digits = 0;
-    int for_short = count_threads_for(0);
-    int for_long = for_short >= 0 ? count_threads_for(OLD_LINE_BYTES) : -1;
-    if (for_long > for_short && command_find(line, &n_digits) != NULL) {
-        size_t length = length_of_word(n_digits);
-        size_t most = OLD_LINE_BYTES - (strlen(line) - length);
-        kit_fail("the glue was built with an earlier <raftsim/native.h>, which "
-                 "cuts a command of %zu characters to %zu. Build it again, or "
-                 "add \"max_command_length\": %zu.",
-                 length, most, most);
-    }
-    glue.takes_long_lines = for_long >= 0;
-}
 
 void glue_send(const char *format, ...)
 {
@@ -359,9 +322,6 @@ void glue_send(const char *format, ...)
     sim_text_add_list(&line, format, list);
     va_end(list);
     assert(strchr(line.bytes, '\n') == NULL);
-    if (line.size > OLD_LINE_BYTES && !glue.takes_long_lines) {
-        check_long_line(line.bytes);
-    }
     if (glue.socket != NULL) {
         remember_command(line.bytes);
         bytes_add(&glue.to_glue, line.bytes, line.size);

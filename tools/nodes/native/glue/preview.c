@@ -43,7 +43,7 @@ static struct {
     char role[128]; /* In the glue's own word. */
     struct preview state;
     uintptr_t instructions[PREVIEW_MAX_TRAPS]; /* Their addresses. */
-} * result;
+} *result;
 
 static struct {
     size_t n_traps, limit; /* So far, and when this step has to give up. */

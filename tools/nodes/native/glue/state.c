@@ -1,6 +1,7 @@
 #include "tools/nodes/native/glue/state.h"
 
 #include <assert.h>
+#include <cjson/cJSON.h>
 #include <stdint.h>
 #include <string.h>
 

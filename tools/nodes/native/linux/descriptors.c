@@ -316,7 +316,7 @@ SYSCALL(fcntl, int descriptor, int command, size_t argument)
         return -EBADF;
     }
     if ((command == F_ADD_SEALS || command == F_GET_SEALS) &&
-        description->type == &real_type && machine_has(SIM_SINCE_FILE_SEALS)) {
+        description->type == &real_type) {
         return result_of(fcntl(description->number, command, value));
     }
     switch (command) {

@@ -6,6 +6,7 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <linux/magic.h>
+#include <stdckdint.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
@@ -163,7 +164,7 @@ long files_inode(const struct description *file)
 static long stat_real(const struct file *file, struct stat *status)
 {
     long error = result_of(fstat(file->base.number, status));
-    if (error == 0 && machine_has(SIM_SINCE_HIDDEN_HOST)) {
+    if (error == 0) {
         if (file->made_ns != 0) {
             status->st_mtim = clock_span_of(file->made_ns);
         }
@@ -405,7 +406,7 @@ SYSCALL(fallocate, int descriptor, int mode, long offset, long size)
                    ? result_of(fallocate(file->number, mode, offset, size))
                    : -ESPIPE;
     }
-    if (size > LONG_MAX - offset) {
+    if (ckd_add(&(long){0}, offset, size)) {
         return -EFBIG;
     }
     if (mode != 0) {

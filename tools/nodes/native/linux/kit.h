@@ -13,7 +13,6 @@
 #include <stdint.h>
 
 #include "sim/base/numbers.h"
-#include "sim/base/versions.h"
 #include "sim/random/prng.h"
 
 #define NEVER UINT64_MAX /* as a deadline or duration: infinite */
@@ -35,7 +34,6 @@ struct linux_machine {
     int process;          /* Result of getpid(). */
     bool is_go;           /* The program has the runtime of Go. */
     bool is_starting;     /* In the node's start-up: no random pauses. */
-    uint32_t version;     /* The version that is simulated, from 1. */
     uint64_t now_ns;      /* Time of the monotonic clock. */
     uint64_t day_ns;      /* Offset of the time of day from that clock. */
     uint64_t timeout_ns;  /* Lower bound of the timeout in the settings. */
@@ -49,12 +47,6 @@ struct linux_machine {
 };
 
 extern struct linux_machine machine;
-
-/* Returns whether this run has a change of sim/base/versions.def. */
-static inline bool machine_has(enum sim_since change)
-{
-    return sim_version_has(machine.version, change);
-}
 
 struct description;
 struct thread;

@@ -412,8 +412,7 @@ static long map_real(const struct map_request *request, int real)
         return address;
     }
 
-    if ((request->flags & MAP_32BIT) != 0 &&
-        machine_has(SIM_SINCE_LOW_MAPPINGS)) {
+    if ((request->flags & MAP_32BIT) != 0) {
         struct range gap =
             find_largest_gap(FIRST_LOW_ADDRESS, 2 * FIRST_LOW_ADDRESS);
         return size <= gap.end - gap.from

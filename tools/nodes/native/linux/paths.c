@@ -85,10 +85,9 @@ static bool was_seen_real(const char *absolute)
 static bool stat_real(const struct resolved *resolved, struct stat *status)
 {
     char *real = paths_real(resolved->absolute);
-    bool is_there =
-        real != NULL && stat(real, status) == 0 &&
-        (S_ISREG(status->st_mode) || S_ISDIR(status->st_mode)) &&
-        (!machine_has(SIM_SINCE_HIDDEN_HOST) || !paths_leads_to_host(real));
+    bool is_there = real != NULL && stat(real, status) == 0 &&
+                    (S_ISREG(status->st_mode) || S_ISDIR(status->st_mode)) &&
+                    !paths_leads_to_host(real);
     free(real);
     /* Other processes change a real folder. */
     if (is_there && S_ISDIR(status->st_mode)) {
@@ -99,7 +98,7 @@ static bool stat_real(const struct resolved *resolved, struct stat *status)
                                 .st_size = PAGE_BYTES,
                                 .st_blksize = PAGE_BYTES};
     }
-    if (is_there && machine_has(SIM_SINCE_HIDDEN_HOST)) {
+    if (is_there) {
         paths_hide_host(status);
     }
     if (is_there && S_ISREG(status->st_mode) &&
@@ -136,8 +135,7 @@ static bool is_below_file(const struct resolved *resolved)
 static long error_of_missing(const struct resolved *resolved, bool must_be_real)
 {
     bool counts =
-        machine_has(SIM_SINCE_PATH_BELOW_FILE) &&
-        (must_be_real || !path_is_below(resolved->absolute, FIRST_FOLDER));
+        must_be_real || !path_is_below(resolved->absolute, FIRST_FOLDER);
     return counts && is_below_file(resolved) ? -ENOTDIR : -ENOENT;
 }
 
@@ -340,7 +338,7 @@ long paths_find_executable(const char *path, char **real)
     error = is_system_path(&resolved)
                 ? -ENOENT
                 : files_stat(resolved.folder, resolved.name, &status);
-    if (error == -ENOTDIR && machine_has(SIM_SINCE_PATH_BELOW_FILE)) {
+    if (error == -ENOTDIR) {
         return error;
     }
     if (error == 0 && S_ISREG(status.st_mode)) {
@@ -399,9 +397,7 @@ SYSCALL_RETURNS(inotify_rm_watch, 0);
 static size_t read_own_path(char *target, size_t room)
 {
     size_t size = strlen(machine.program_path);
-    size_t whole = machine.is_go && machine_has(SIM_SINCE_GO_PATH_LENGTH)
-                       ? sim_max(size, GO_PATH_BYTES)
-                       : size;
+    size_t whole = machine.is_go ? sim_max(size, GO_PATH_BYTES) : size;
     size_t n_slashes = sim_min(whole - size, room);
     memset(target, '/', n_slashes);
     memcpy(target + n_slashes, machine.program_path,
@@ -424,8 +420,7 @@ SYSCALL(readlinkat, int folder, const char *path, char *target, int room)
     /* Without this link, ICU opens the file of every time zone, as in Node.js
      * after each start. Other libraries take the missing file for UTC. */
     error = stat_path(&resolved, &status);
-    if (error == -ENOENT && strcmp(resolved.absolute, "/etc/localtime") == 0 &&
-        machine_has(SIM_SINCE_TIME_ZONE_LINK)) {
+    if (error == -ENOENT && strcmp(resolved.absolute, "/etc/localtime") == 0) {
         static const char zone[] = "/usr/share/zoneinfo/UTC";
         size_t size = sim_min(sizeof zone - 1, (size_t)room);
         memcpy(target, zone, size);

@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <poll.h>
+#include <stdckdint.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <sys/epoll.h>
@@ -177,8 +178,7 @@ SYSCALL(select, int n_bits, void *reads, void *writes, void *exceptions,
         return call_pselect6(n_bits, reads, writes, exceptions, NULL);
     }
     /* Some programs wait for ever with the largest number of seconds. */
-    if (__builtin_add_overflow(timeout->tv_sec, timeout->tv_usec / US_PER_S,
-                               &span.tv_sec)) {
+    if (ckd_add(&span.tv_sec, timeout->tv_sec, timeout->tv_usec / US_PER_S)) {
         span.tv_sec = timeout->tv_sec;
     }
     span.tv_nsec = timeout->tv_usec % US_PER_S * (long)NS_PER_US;

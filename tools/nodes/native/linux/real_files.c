@@ -22,7 +22,7 @@ static struct {
     struct identity {
         dev_t device;
         ino_t inode;
-    } * items;
+    } *items;
     size_t count, capacity;
 } known;
 

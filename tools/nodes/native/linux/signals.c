@@ -62,13 +62,10 @@ static bool blocks(const struct thread *thread, int signal)
 
 static siginfo_t info_of(int signal, int code)
 {
-    siginfo_t info = {
-        .si_signo = signal, .si_code = SI_TKILL, .si_pid = machine.process};
-    if (machine_has(SIM_SINCE_SIGNAL_SENDER)) {
-        info.si_code = code;
-        info.si_uid = PROCESS_USER;
-    }
-    return info;
+    return (siginfo_t){.si_signo = signal,
+                       .si_code = code,
+                       .si_pid = machine.process,
+                       .si_uid = PROCESS_USER};
 }
 
 /* A signal that is pending already keeps its first code. */
@@ -122,12 +119,7 @@ static void deliver(siginfo_t *info, ucontext_t *context)
 
 void signals_raise(int signal, int code)
 {
-    siginfo_t info = info_of(signal, code);
-    if (machine_has(SIM_SINCE_SIGNAL_DELIVERY) || blocks(current, signal)) {
-        add_pending(current, signal, code);
-    } else if (!is_ignored(signal)) {
-        run_handler(&info, current->context);
-    }
+    add_pending(current, signal, code);
 }
 
 void signals_deliver_due(void)
@@ -145,10 +137,6 @@ void signals_deliver_due(void)
 
 void signals_deliver_fault(siginfo_t *info, ucontext_t *context)
 {
-    if (!machine_has(SIM_SINCE_SIGNAL_DELIVERY)) {
-        run_handler(info, context);
-        return;
-    }
     if (blocks(current, info->si_signo)) {
         actions[info->si_signo].handler.number = BY_DEFAULT;
     }
@@ -268,9 +256,7 @@ static const struct thread *find_receiver(int signal)
 {
     bool has_handler = actions[signal].handler.number > IGNORED;
     const struct thread *thread =
-        has_handler && machine_has(SIM_SINCE_SIGNAL_DELIVERY)
-            ? threads_find(machine.process)
-            : current;
+        has_handler ? threads_find(machine.process) : current;
     if (thread != NULL && !blocks(thread, signal)) {
         return thread;
     }
@@ -320,8 +306,7 @@ SYSCALL(rt_sigaction, int signal, const struct action *wanted,
         actions[signal] = *wanted;
         actions[signal].mask &= ~(bit_of(SIGKILL) | bit_of(SIGSTOP));
     }
-    if (wanted != NULL && is_ignored(signal) &&
-        machine_has(SIM_SINCE_SIGNAL_DELIVERY)) {
+    if (wanted != NULL && is_ignored(signal)) {
         discard_pending(signal);
     }
     if (old != NULL) {

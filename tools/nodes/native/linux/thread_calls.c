@@ -105,9 +105,6 @@ static char **copy_list(char *const *list)
 SYSCALL(execve, const char *path, char *const *arguments,
         char *const *environment)
 {
-    if (machine.is_go && !machine_has(SIM_SINCE_GO_EXECVE)) {
-        return process_unsupported("child processes", EAGAIN);
-    }
     char *real = NULL;
     long error = paths_find_executable(path, &real);
     if (error != 0 || !loader_knows_format(real) || current->must_end) {

@@ -126,7 +126,7 @@ struct thread *threads_start(void (*function)(void *argument), void *argument)
         kit_refuse("more than %zu threads at once", threads.count);
     }
     threads.spare_stack = NULL;
-    uintptr_t *top = (uintptr_t *)stack + STACK_BYTES / sizeof *top;
+    uintptr_t *top = (void *)((char *)stack + STACK_BYTES);
     top[-1] = 0;
     top[-2] = (uintptr_t)begin_thread;
     struct thread *thread = sim_calloc(1, sizeof *thread);

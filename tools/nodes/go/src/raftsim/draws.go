@@ -12,16 +12,14 @@ type draws struct {
 	incarnation, yield, delay, preemption, arrival, service, idle *rand.Rand
 }
 
-// newDraws seeds the generators. With hasOneStream, all share one, as older saved failures need.
-func newDraws(seed uint64, hasOneStream bool) draws {
-	shared, purpose := rand.New(rand.NewSource(int64(seed)+1)), uint64(0)
+// newDraws seeds the generators.
+func newDraws(seed uint64) draws {
+	incarnation, purpose := rand.New(rand.NewSource(int64(seed)+1)), uint64(0)
 	next := func() *rand.Rand {
-		if purpose++; hasOneStream {
-			return shared
-		}
+		purpose++
 		return rand.New(&stepSource{key: mix(seed) + purpose<<56})
 	}
-	return draws{shared, next(), next(), next(), next(), next(), next()}
+	return draws{incarnation, next(), next(), next(), next(), next(), next()}
 }
 
 // A stepSource is a rand.Source that begins anew in each step.

@@ -63,10 +63,6 @@ type input struct {
 	SnapshotEvery uint64 `json:"snapshot_every"`
 	SnapshotKeep  uint64 `json:"snapshot_keep"`     // entries to keep behind a snapshot
 	PreemptsUntil int64  `json:"preempts_until_us"` // when preemptions end; 0: none
-	// the scheduler uses one random generator
-	OneStream bool `json:"one_stream"`
-	// the version to imitate; 0: the current one
-	MachineVersion int `json:"machine_version"`
 }
 
 // output is the node's answer to raftsim at the end of a step. Times are in microseconds.
@@ -200,7 +196,6 @@ func (o *Options) declaration() map[string]interface{} {
 	declareIf(o.Name != "", "name", o.Name)
 	declareIf(o.Storage != "", "storage", o.Storage)
 	declareIf(o.MinNodes != 0, "min_nodes", o.MinNodes)
-	declareIf(o.ReadsSince != 0, "reads_since", o.ReadsSince)
 	declareIf(timeout[0] != 0, "election_timeout_us", []int64{timeout[0].Microseconds(), timeout[1].Microseconds()})
 	for key, value := range o.More {
 		declared[key] = value

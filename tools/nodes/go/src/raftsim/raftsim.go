@@ -57,10 +57,7 @@ type Options struct {
 
 	More map[string]interface{} // further JSON keys for the line that describes the Raft to raftsim
 
-	// ReadsSince is only for raftsim's own adapters: the first MachineVersion with the feature
-	// "reads". It is not in More, because making a map takes a random number, which would change
-	// the runs of earlier versions.
-	ReadsSince int
+	ReadsSince int // It has no effect. Users' copies of the file for hashicorp/raft set it.
 }
 
 // Raft is how raftsim reaches the code under test. State is required, and Propose
@@ -172,7 +169,7 @@ type Node struct {
 	// entries between snapshots (0: none), and kept behind one
 	SnapshotEvery, SnapshotKeep uint64
 
-	// in a saved failure or a shrunk scenario, the version of the simulated machine; otherwise 0
+	// always 0, because raftsim imitates no earlier machine
 	MachineVersion int
 
 	// With Options.TakesInitial, in the first incarnation: what to store before the Raft starts.

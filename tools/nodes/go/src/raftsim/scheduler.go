@@ -57,7 +57,7 @@ type callSite struct {
 }
 
 func (s *scheduler) seed(seed uint64) {
-	s.draws = newDraws(seed, theNode.step.start.OneStream)
+	s.draws = newDraws(seed)
 	s.usesYields, s.usesDelays = s.draws.incarnation.Intn(2) == 0, s.draws.incarnation.Intn(4) != 0
 	s.callSites = map[[3]uintptr]*callSite{}
 }

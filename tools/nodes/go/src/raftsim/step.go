@@ -91,7 +91,6 @@ func (n *Node) configure(in *input) {
 	n.Heartbeat = time.Duration(in.Heartbeat) * time.Microsecond
 	n.MaxEntries, n.PreVote, n.CheckQuorum = in.MaxEntries, in.PreVote, in.CheckQuorum
 	n.SnapshotEvery, n.SnapshotKeep = in.SnapshotEvery, in.SnapshotKeep
-	n.MachineVersion = in.MachineVersion
 	n.Initial.Term, n.Initial.Vote, n.Initial.Log = in.Term, in.Vote, in.Log
 	n.disk.data = map[string][]byte{}
 	for key, parts := range in.Data {
