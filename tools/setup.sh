@@ -120,9 +120,13 @@ has_system_program() {
 # Prints a Python that has the module. The first on the PATH may be one of pyenv
 # or of a virtual environment, which does not see the distribution's packages.
 python_with() { # MODULE
-    for python in python3 /usr/bin/python3; do
-        "$python" -c "import $1" 2>/dev/null && command -v "$python" && return
+    folders=$PATH:/usr/bin:
+    while [ -n "$folders" ]; do
+        python=${folders%%:*}/python3
+        folders=${folders#*:}
+        "$python" -c "import $1" 2>/dev/null && say "$python" && return
     done
+    return 1
 }
 
 clang_links() { # PROGRAM OPTION...
