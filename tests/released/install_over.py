@@ -19,7 +19,8 @@ TOP = Path(__file__).resolve().parents[2]
 USERS_TEXT = b"the user's own\n"
 USERS_FILES = ["lib/mine.so", "lib/servers/mine.json", "share/scenarios/mine.json"]
 OLD_FILES = ["lib/go/src/raftsim/gone.go", "lib/go/src/a folder/gone.go",
-             "lib/python/raftsim/busy.py", "lib/python/raftsim/__pycache__/busy.pyc"]
+             "lib/python/raftsim/busy.py", "lib/python/raftsim/__pycache__/busy.pyc",
+             "share/tools/nodes/etcd/library/chance.go"]
 
 
 def run(*command: str | Path) -> str:

@@ -79,6 +79,6 @@ install_symlink('guide',
   install_tag: 'doc',
 )
 
-meson.add_install_script('prune_kits.sh', prefix / node_directory,
+meson.add_install_script('prune_kits.sh', prefix / node_directory, guide_directory,
   install_tag: 'runtime',
 )
