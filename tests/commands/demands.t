@@ -188,7 +188,7 @@ It may do without a default, an optional step, and the keys of a shipped scenari
   $ raftsim help example-node >my_node.py
   $ drops() { # WHEN
   >   raftsim help example | sed "s/^            self.append(command)/            if $1:\n                return\n&/" >my_raft.py
-  >   rm -rf __pycache__; raftsim run test/bursts --portable --node my_node.py --set duration=1500ms | pick -o '^loses_no_request (met|MISSED|not checked)'
+  >   PYTHONDONTWRITEBYTECODE=1 raftsim run test/bursts --portable --node my_node.py --set duration=1500ms | pick -o '^loses_no_request (met|MISSED|not checked)'
   > }
   $ drops False
   loses_no_request met

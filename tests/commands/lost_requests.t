@@ -1,9 +1,10 @@
 A healthy cluster has to answer each request, although the client's retry would hide a lost one.
 `ignores WHEN` makes mine.py, whose leader reports a committed write as failed while WHEN holds.
 
+  $ export PYTHONDONTWRITEBYTECODE=1 # Python misses an edit of the same size within a second.
   $ cp ../tests/python/*_raft.py .; mv store_raft.py store.in
   $ sed -i 's/^        return not waits or/        self.n = getattr(self, "n", 0) + 1\n        if WHEN:\n            return False\n&/' store.in
-  $ ignores() { sed "s/WHEN/$1/" store.in >store_raft.py; sed "$2" ../tests/python/store.py >mine.py; rm -rf __pycache__; }
+  $ ignores() { sed "s/WHEN/$1/" store.in >store_raft.py; sed "$2" ../tests/python/store.py >mine.py; }
   $ bursts() {
   >   raftsim run test/bursts --portable --node mine.py "$@" | unwrap | squeeze |
   >     pick -o 'with an unknown outcome|loses_no_request (met|missed|MISSED|not checked)|The (node declares|scenario.s settings)|No request was sent|AS EXPECTED|FAILED'
