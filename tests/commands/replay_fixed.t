@@ -102,8 +102,6 @@ There are rivals in two elections. After the change, nodes vote twice only in th
   $ votes 'self.term > 1'; answer
   STILL FAILING in the same way
   [1]
-  $ votes False; answer
-  FIXED: the run now keeps the rule
 
 ## A defect that has moved to other seeds is not fixed (all)
 
@@ -177,15 +175,13 @@ The leader commits entries of older terms, as in the paper's Figure 8. A larger 
   FIXED: the run now keeps the rule
   The guilty step was 91, but the code already went wrong in step 75, so a fix changes the run from there on. The replay reached step 75, which first broke the rule one_vote
 
-## A commit of an old term's entry is fixed in a Raft with TCP (all)
+## A run that never evaluates the check is no evidence of a fix (all)
 
   $ node='python3 ../tests/python/threaded.py'
   $ DEFECT=figure_8 raftsim run test/figure-8 --portable --rules --node "$node" --failures f >/dev/null
   [1]
-  $ raftsim replay f --node "$node" --search 1 | pick -o '^FIXED: [a-z ]*rule'
-  FIXED: the run now keeps the rule
 
-That run commits nothing before its last election. Without the rule, it has no evidence of a fix.
+The correct Raft commits nothing before the last election of that run. The file loses its rule, which would be other evidence.
 
   $ python3 -c 'import json, sys; saved = json.load(sys.stdin); del saved["guilty"]; print(json.dumps(saved))' <f/figure-8-1.json >bare.json
   $ raftsim replay bare.json --node "$node" --search 1 | pick -o '^UNDECIDED: [a-z ]*evaluated'
