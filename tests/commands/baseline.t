@@ -377,11 +377,27 @@ An entry stays as long as it has runs of a topic that the update has not made.
   UNDECIDED
   [1]
 
-After an update, it is new.
+An update keeps the entries whose runs it has not counted anew.
+
+  $ edit b.json "b['version'] = 3; b['causes'][0]['format_1'] = True"
+  $ judge "$(finding "$other" $leaders 1)" | pick -o '^[A-Z]{6,}'
+  UNDECIDED
+  [1]
+
+After a whole update, it is new.
 
   $ judge "$(finding "$vote" $logs 30)" --update-baseline &>out
   $ judge "$(finding "$other" $leaders 1)" | pick -o '^[A-Z]{6,}'
   FAILED
+  [1]
+
+## An entry of format 1 accepts only its own statement (all)
+
+  $ crash() { finding "crash='crash in f', function='f', statement='$1'" died.x 1 "what='died', kind='killed by SIGSEGV'," | sed "s/what='died', kind='died.x', //"; }
+  $ judge "$(crash 'next->term = 0;')" --update-baseline &>out; edit b.json "b['version'] = 1"
+  $ for statement in 'next->term = 0;' 'peer->next->term = 0;'; do judge "$(crash "$statement")" | pick -o '^[A-Z]{6,}'; done
+  PASSED
+  UNDECIDED
   [1]
 
 ## A test leaves out the scenarios that are newer than its baseline, until an update (all)

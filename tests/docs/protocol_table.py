@@ -16,7 +16,7 @@ FOR_KITS = {
     "start": "generation preempts_until_us day_us",
     "answer": "longest_wait_us threads leads unfinished sent_to results claim orders "
     "held polls_at exited invalid doubt guesses",
-    "declaration": "offers claims shows_variables calls foresees "
+    "declaration": "reads_since offers claims shows_variables calls foresees "
     "detects_damage scratch_files takes_initial usual_commands usual_value_bytes "
     "watches watches_ends watches_changes prints_stack marks_prints debugs binary "
     "substituted guesses forks",

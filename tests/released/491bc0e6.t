@@ -94,6 +94,12 @@ Behind a kit, the hash of a run may depend on the version of the language or of 
   $ raftsim run leader-crash --portable --node ./mine 2>&1 | pick -o '^AS EXPECTED'
   AS EXPECTED
 
+A binary of that file declares a key that has no effect now.
+
+  $ sed 's/"stays_alive": True/&, "reads_since": 7/' ../tools/nodes/template.py >declares.py
+  $ raftsim run leader-crash --portable --node declares.py 2>&1 | pick -o '^AS EXPECTED'
+  AS EXPECTED
+
 ## A failure of etcd (all)
 
   $ [ -z "$(left_out etcd)" ] || exit 80

@@ -94,7 +94,7 @@ The simulated machine has changed since, so a run that passes proves nothing.
   UNDECIDED: raftsim has changed
   [1]
 
-## A failure that ad35bfd0 saved under a check that has been split since still fails
+## A failure that ad35bfd0 saved under a check that has been split since is the same failure
 
   $ cp $released/failing.sh .
   $ for way in exit restart invalid snapshot_term; do
@@ -103,8 +103,14 @@ The simulated machine has changed since, so a run that passes proves nothing.
   STILL FAILING
   STILL FAILING
   STILL FAILING
-  FAILS DIFFERENTLY
+  STILL FAILING
   [1]
+
+A node that fails in another way is told from it.
+
+  $ raftsim replay $released/ad35bfd0/saved/exit.json --node "sh failing.sh invalid" --search 0 2>&1 | pick -o '^(STILL FAILING|FAILS DIFFERENTLY)'
+  FAILS DIFFERENTLY
+  [3]
 
 ## No command reads past the table of a release's adapter (all)
 

@@ -20,21 +20,32 @@ static struct failure saved(uint64_t label, const char *check, const char *how)
     return failure;
 }
 
-Test(migrate, a_vague_name_of_a_crash_matches_the_real_one)
+Test(migrate, a_check_that_has_been_split_follows_its_message)
 {
-    const char *logged = "ended with exit code 1: using the mirror";
-    const char *check = "contract.program_crashed: using the mirror";
-    struct failure mirror = saved(4, check, logged);
-    struct failure later = saved(5, check, logged);
-    struct failure key = saved(4, "contract.program_crashed: KeyError",
-                               "ended with exit code 1: KeyError");
-    struct failure bad =
-        saved(4, "contract.program_crashed: bad index", "crashed: bad index 7");
-    struct failure unnamed = saved(3, "contract.step_refused_input", "ended");
-    cr_expect(failure_equal(&mirror, &key));
-    cr_expect(failure_equal(&key, &unnamed));
-    cr_expect_not(failure_equal(&later, &key));
-    cr_expect_not(failure_equal(&key, &bad));
+    const char *old = "contract.step_refused_input";
+    struct failure ended = saved(3, old, "ended with exit code 7");
+    struct failure crashed = saved(3, old, "crashed: bad index 7");
+    struct failure later = saved(5, old, "ended with exit code 7");
+    cr_expect_str_eq(ended.check, "node.ended");
+    cr_expect(crashed.is_crash);
+    cr_expect_not(failure_equal(&ended, &crashed));
+    cr_expect_str_eq(later.check, old);
+}
+
+Test(migrate, only_a_statement_that_had_a_comment_is_cut)
+{
+    cJSON *baseline = cJSON_Parse(
+        "{\"causes\": [{\"identity\": {\"statement\": \"f(a, // first b);\"}}, "
+        "{\"identity\": {\"statement\": \"a = 0;\"}}]}");
+    for (uint64_t version = 1; version <= 2; version++) {
+        migrate_baseline(baseline, version);
+        const cJSON *cut = json_at_pointer(baseline, "/causes/0/identity");
+        const cJSON *whole = json_at_pointer(baseline, "/causes/1/identity");
+        cr_expect_not_null(strstr(json_text(cut, "statement"), MIGRATE_CUT));
+        cr_expect_null(strstr(json_text(cut, "statement"), "first"));
+        cr_expect_str_eq(json_text(whole, "statement"), "a = 0;");
+    }
+    cJSON_Delete(baseline);
 }
 
 /* The lines of the file are "PROPERTY<tab>KIND": all that 7f2cc16 can write. */
@@ -49,8 +60,8 @@ Test(migrate, each_kind_of_the_first_release_gets_a_check_of_its_property)
         struct failure failure;
         failure_read(&failure, what, "", strtok(nullptr, "\n"), "");
         migrate_failure(&failure, 0, "");
-        cr_expect_str_eq(failure.kind, failure.check);
         if (failure.check[0] != '\0') {
+            cr_expect_str_eq(failure.kind, failure.check);
             cr_expect_neq(sim_check_named(failure.check), SIM_CHECK_COUNT);
             cr_expect(strncmp(failure.check, what, strlen(what)) == 0 ||
                           strcmp(what, "contract") == 0,

@@ -12,6 +12,7 @@
 #include "sim/check/checks.h"
 #include "sim/check/survivable.h"
 #include "tools/command/failure/failure.h"
+#include "tools/command/failure/migrate.h"
 #include "tools/command/statistics/rates.h"
 
 /* A rate has risen if it is less likely than this. A baseline with 20 rates
@@ -72,8 +73,17 @@ static bool is_hang(const struct identity *identity)
     return strcmp(identity->parts[IDENTITY_CRASH], IDENTITY_HANG) == 0;
 }
 
-/* Compares the parts that a coarse entry has, except for the function. Its
- * statement may be cut. */
+static bool has_same_statement(const struct identity *known,
+                               const struct identity *own)
+{
+    const char *statement = known->parts[IDENTITY_STATEMENT];
+    const char *cut = strstr(statement, " " MIGRATE_CUT);
+    return cut != nullptr ? strncmp(own->parts[IDENTITY_STATEMENT], statement,
+                                    (size_t)(cut - statement)) == 0
+                          : has_same_part(known, own, IDENTITY_STATEMENT);
+}
+
+/* Compares the parts that a coarse entry has, except for the function. */
 static bool is_coarsely_alike(const struct identity *known,
                               const struct identity *own)
 {
@@ -85,8 +95,7 @@ static bool is_coarsely_alike(const struct identity *known,
            has_same_part(known, own, IDENTITY_STALL) &&
            has_same_part(known, own, IDENTITY_CHECK) &&
            has_same_part(known, own, IDENTITY_EXCHANGE) &&
-           strstr(own->parts[IDENTITY_STATEMENT],
-                  known->parts[IDENTITY_STATEMENT]) != nullptr;
+           has_same_statement(known, own);
 }
 
 static bool names_coarsely(const struct identity *known,
@@ -109,10 +118,20 @@ static bool accepts_any_check(const struct baseline_entry *entry)
     return false;
 }
 
-bool baseline_check_has_runs(const struct baseline_check *check)
+static bool has_runs(const struct baseline_check *check)
 {
     for (size_t i = 0; i < check->runs.count; i++) {
         if (check->runs.items[i].runs > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool baseline_entry_is_outdated(const struct baseline_entry *entry)
+{
+    for (size_t i = 0; entry->is_coarse && i < entry->n_checks; i++) {
+        if (has_runs(&entry->checks[i])) {
             return true;
         }
     }
@@ -124,13 +143,23 @@ bool baseline_lacks_later_breaches(const struct baseline *baseline)
     for (size_t i = 0; i < baseline->n_entries; i++) {
         const struct baseline_entry *entry = &baseline->entries[i];
         for (size_t k = 0; entry->is_coarse && k < entry->n_checks; k++) {
-            if (baseline_check_has_runs(&entry->checks[k]) &&
+            if (has_runs(&entry->checks[k]) &&
                 !baseline_check_ends_runs(entry, &entry->checks[k])) {
                 return true;
             }
         }
     }
-    return baseline->is_outdated;
+    return baseline->has_only_first_breaches;
+}
+
+bool baseline_is_outdated(const struct baseline *baseline)
+{
+    for (size_t i = 0; i < baseline->n_entries; i++) {
+        if (baseline_entry_is_outdated(&baseline->entries[i])) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* --- a single finding ----------------------------------------------------- */
@@ -214,7 +243,7 @@ enum finding_standing baseline_standing(const struct baseline *baseline,
             return STANDING_NEW_HARM;
         }
     }
-    return baseline->is_outdated ? STANDING_UNCONFIRMED : STANDING_NEW;
+    return baseline_is_outdated(baseline) ? STANDING_UNCONFIRMED : STANDING_NEW;
 }
 
 /* --- rates ---------------------------------------------------------------- */

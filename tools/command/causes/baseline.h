@@ -41,9 +41,7 @@ struct baseline {
     const char *path; /* The value of --baseline, or NULL without one. */
     bool updates;     /* Whether --update-baseline was given. */
 
-    /* Its entries may blame other steps than today's diagnosis does. So a
-     * failure that none of them names may still be old. */
-    bool is_outdated;
+    bool has_only_first_breaches; /* Of each check, in each of its runs. */
     bool lacks_misses; /* `broken_rules` cannot have missed expectations. */
     char *schema;      /* The user's "$schema", or NULL. */
     struct baseline_runs runs; /* All runs of each topic's last update. */
@@ -125,7 +123,13 @@ baseline_find_check(const struct baseline_entry *entry,
 bool baseline_check_ends_runs(const struct baseline_entry *entry,
                               const struct baseline_check *check);
 
-bool baseline_check_has_runs(const struct baseline_check *check);
+/* Returns whether it is coarse, and has runs that no update has counted anew.
+ */
+bool baseline_entry_is_outdated(const struct baseline_entry *entry);
+
+/* Returns whether any entry is. That may blame another step than today's
+ * diagnosis does, so a failure that no entry names may still be old. */
+bool baseline_is_outdated(const struct baseline *baseline);
 
 /* Returns whether some of its runs were counted only under the first breach of
  * each check, so that a test must not look for the later ones. */

@@ -376,8 +376,7 @@ static bool read_file(struct baseline *baseline, cJSON *object)
                           .text);
     }
     migrate_baseline(object, version);
-    baseline->is_outdated =
-        version == 1 && cJSON_GetArraySize(json_member(object, "causes")) > 0;
+    baseline->has_only_first_breaches = version == 1;
     baseline->lacks_misses = version < 3;
 
     if (!check_members(baseline, "", object, file_members) ||

@@ -64,11 +64,8 @@ static bool add_entry(struct baseline *baseline, size_t n_old,
 static bool is_replaced(const struct baseline_entry *entry,
                         const struct findings *findings)
 {
-    /* A coarse one stays while it has runs that no update has counted anew. */
-    for (size_t i = 0; entry->is_coarse && i < entry->n_checks; i++) {
-        if (baseline_check_has_runs(&entry->checks[i])) {
-            return false;
-        }
+    if (baseline_entry_is_outdated(entry)) {
+        return false;
     }
 
     bool has_heir = false;

@@ -51,7 +51,8 @@ static enum finding_standing standing_by_name(const struct finding *finding,
                                               const struct criteria *criteria)
 {
     if (finding->new_rules.count > 0) {
-        return has_baseline(criteria) && criteria->baseline->is_outdated
+        return has_baseline(criteria) &&
+                       baseline_is_outdated(criteria->baseline)
                    ? STANDING_UNCONFIRMED
                    : STANDING_NEW_RULE;
     }

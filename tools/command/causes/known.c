@@ -148,10 +148,11 @@ void known_add_standing(struct sim_text *text, const struct finding *finding)
                      text->size > 0 ? " " : "");
         break;
     case STANDING_UNCONFIRMED:
-        sim_text_add(text,
-                     "%sThe baseline does not name this cause, but an entry of "
-                     "format 1 may stand for it.",
-                     text->size > 0 ? " " : "");
+        sim_text_add(
+            text,
+            "%sThe baseline does not name this cause, but its entries of "
+            "format 1 may blame it on another step.",
+            text->size > 0 ? " " : "");
         break;
     case STANDING_NEW:
         add_why_new(&reason, finding);

@@ -5,11 +5,12 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "sim/check/checks.h"
 #include "sim/check/stall_kind.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/failure/identity.h"
-#include "tools/crashes/error_line.h"
+#include "tools/command/program/program.h"
 
 static bool begins_with(const char *text, const char *beginning)
 {
@@ -53,35 +54,42 @@ static const char *check_of_first_kind(const char *kind)
     return nullptr;
 }
 
-/* One check used to stand for most ways in which a program fails, and a crash
- * was named after any line with "rror". A message then reads like "node 1: the
- * program ended with exit code 1: LINE". */
-static bool has_vague_check(const struct failure *failure, const char *message)
+/* One check used to stand for most ways in which a program fails. Its message
+ * tells which is the likeliest of today's. */
+static void split_refused_input(struct failure *failure, const char *message)
 {
-    const char *end = strstr(message, "the program ");
-    if (end == nullptr) {
-        return false;
+    static const struct {
+        const char *words, *what, *check;
+    } ways[] = {
+        {"/snapshot: no node has entry", "snapshot_of_committed",
+         "snapshot_of_committed.snapshot_has_wrong_term"},
+        {"the program reached an invalid", "contract", "node.invalid_state"},
+        {"the program ended", "contract", "node.ended"},
+        {"the program crashed", "contract", PROGRAM_CRASHED},
+    };
+    for (size_t i = 0; i < sizeof ways / sizeof *ways; i++) {
+        if (strstr(message, ways[i].words) != nullptr) {
+            failure_read(failure, ways[i].what, ways[i].check, ways[i].check,
+                         "");
+            return;
+        }
     }
-    const char *line = strstr(end, ": ");
-    return sim_check_named(failure->check) == SIM_CHECK_STEP_REFUSED_INPUT ||
-           (failure->is_crash && line != nullptr &&
-            !begins_with(end, "the program crashed") &&
-            !error_line_matches(line + 2));
 }
 
 void migrate_failure(struct failure *failure, uint64_t machine_version,
                      const char *message)
 {
-    bool has_checks =
-        failure->type == FAILURE_VIOLATION || failure->type == FAILURE_CONTRACT;
-    if (has_checks && failure->check[0] == '\0') {
-        const char *check = check_of_first_kind(failure->kind);
-        snprintf(failure->check, sizeof failure->check, "%s",
-                 check != nullptr ? check : "");
-        snprintf(failure->kind, sizeof failure->kind, "%s", failure->check);
+    const char *check = check_of_first_kind(failure->kind);
+    if (failure->check[0] == '\0' && check != nullptr) {
+        snprintf(failure->check, sizeof failure->check, "%s", check);
+        snprintf(failure->kind, sizeof failure->kind, "%s", check);
+    } else if (failure->check[0] == '\0' &&
+               failure->type == FAILURE_VIOLATION) {
+        failure->kind[0] = '\0'; /* Several checks of its property had that. */
     } else if (machine_version < FIRST_WITH_PROGRAM_CHECKS &&
-               has_vague_check(failure, message)) {
-        failure->check[0] = failure->kind[0] = '\0';
+               sim_check_named(failure->check) ==
+                   SIM_CHECK_STEP_REFUSED_INPUT) {
+        split_refused_input(failure, message);
     }
 }
 
@@ -308,8 +316,8 @@ static void supply_scenarios(cJSON *baseline, uint64_t version)
     }
 }
 
-/* In format 1, a statement has its comments, and a hang goes on with the
- * function in which it was stopped by chance. */
+/* In format 1, a statement has its comments, which may hide its rest. A hang
+ * goes on with the function in which it was stopped by chance. */
 static void migrate_coarse_identity(cJSON *identity)
 {
     const char *statement_key = identity_key(IDENTITY_STATEMENT);
@@ -318,9 +326,10 @@ static void migrate_coarse_identity(cJSON *identity)
     if (json_text(identity, statement_key) != nullptr) {
         char *statement = sim_strdup(json_text(identity, statement_key));
         identity_remove_comments(statement, strstr(crash, ".py") != nullptr);
-        cJSON_DeleteItemFromObjectCaseSensitive(identity, statement_key);
-        if (statement[strspn(statement, " ")] != '\0') {
-            put(identity, statement_key, cJSON_CreateString(statement));
+        if (!has_text(identity, statement_key, statement)) {
+            char *cut = sim_format("%s " MIGRATE_CUT, statement);
+            put(identity, statement_key, cJSON_CreateString(cut));
+            free(cut);
         }
         free(statement);
     }

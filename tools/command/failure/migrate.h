@@ -13,8 +13,7 @@
 #include "tools/command/failure/failure.h"
 
 /* Migrates the failure of a saved file, which has this label (machine.h) and
- * this message. If the file does not tell which of today's checks has failed,
- * `check` and `kind` become "", and so match any. */
+ * this message. */
 void migrate_failure(struct failure *failure, uint64_t machine_version,
                      const char *message);
 
@@ -25,6 +24,9 @@ const char *migrate_crash_error(const char *message);
 /* Migrates the report of a test or a sweep. Returns false if its release is
  * neither this one nor an earlier one. */
 [[nodiscard]] bool migrate_report(cJSON *report);
+
+/* This ends the statement of a baseline's entry if its rest is unknown. */
+#define MIGRATE_CUT "[...]"
 
 /* Migrates a baseline that has this version of the format. */
 void migrate_baseline(cJSON *baseline, uint64_t version);

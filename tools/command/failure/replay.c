@@ -78,6 +78,12 @@ static enum replay_end end_of(const struct artifact *artifact,
         is_saved_crash(artifact, type, &outcome->result)) {
         return REPLAY_SAME;
     }
+    /* An earlier release may have had another name for the same message. */
+    if (artifact->failure.type == FAILURE_CONTRACT && replay->same_hash &&
+        artifact_has_other_machine(artifact, type) &&
+        strstr(outcome->result.contract, artifact->text) != NULL) {
+        return REPLAY_SAME;
+    }
     return replay_end_of(failure, &artifact->failure);
 }
 

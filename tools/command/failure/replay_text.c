@@ -179,8 +179,8 @@ static void print_evidence(const struct artifact *artifact,
     const struct replay_search *search = &replay->search;
     struct sim_text text = {0};
     if (replay->raftsim_changed && replay->same_hash) {
-        sim_text_put(&text, " The run is the same and passes, so the check of "
-                            "raftsim has changed.");
+        sim_text_put(&text,
+                     " The run is the same, so only its check has changed.");
     } else if (replay->raftsim_changed) {
         sim_text_put(&text,
                      " The run differs from the saved one, and raftsim has "

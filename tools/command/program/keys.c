@@ -25,6 +25,9 @@ const struct help_line program_declaration_keys[] = {
     {"stale_reads",
      "Boolean, with `read` in `service`: a read may return any value that its "
      "key has had. An acknowledged write still has to be read in the end."},
+    {"reads_since",
+     "It has no effect. Programs that were built with the file of "
+     "release 1.4.0 for hashicorp/raft declare it."},
     {"offers", "For a kit: the list of features that its users can declare. "
                "Reports do not suggest the others."},
     {"assumes",

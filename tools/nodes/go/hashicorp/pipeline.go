@@ -99,7 +99,7 @@ func (f *appendFuture) Error() error {
 
 // turnOf returns a channel that is closed when the request before this one has been handled.
 func (t *transport) turnOf(position pipelinePosition) chan struct{} {
-	// not at the start, because a map takes random numbers from runs of earlier versions
+	// not at the start, because a map takes random numbers, and saved failures would not replay
 	if t.turns == nil {
 		t.turns = map[pipelinePosition]chan struct{}{}
 	}
