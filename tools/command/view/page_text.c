@@ -1,6 +1,6 @@
 /* The page of `raftsim view`, as assemble.py has put it together.
  *
- * Before version 4.11, ccache notices a change of an embedded file only if the
+ * ccache does not look at embedded files. It notices their changes only if the
  * source mentions __TIME__, as this comment does. */
 #include "tools/command/view/page.h"
 
