@@ -10,10 +10,6 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* What was folded in so far. All zero is a good start. */
 struct sim_hash {
     uint64_t state;
@@ -102,9 +98,5 @@ static inline uint64_t sim_hash_of(const void *bytes, size_t size)
     sim_hash_bytes(&hash, (const uint8_t *)bytes, size);
     return sim_hash_value(&hash);
 }
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

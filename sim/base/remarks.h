@@ -14,10 +14,6 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 enum sim_remark_kind {
     /* These have the weight SIM_REMARK_FAILS: */
     SIM_REMARK_NO_EFFECT,   /* a scripted fault that changed nothing */
@@ -96,9 +92,5 @@ enum sim_remark_weight {
 };
 
 enum sim_remark_weight sim_remark_weight(enum sim_remark_kind kind);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -12,10 +12,6 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* A pair; a free place as long as `bytes` is NULL. */
 struct sim_table_pair {
     uint64_t hash;   /* of the key */
@@ -60,9 +56,5 @@ const struct sim_table_pair **sim_table_sort(const struct sim_table *table);
 
 /* Frees all that is in it; it is empty then. */
 void sim_table_clear(struct sim_table *table);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

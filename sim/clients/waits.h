@@ -12,10 +12,6 @@
 #include "sim/configuration.h"
 #include "sim/scenario/parsed.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* The kinds of request: each enum sim_operation, and opening a session. */
 #define SIM_WAITS_FOR_SESSION SIM_OPERATION_COUNT
 #define SIM_WAITS_FOR_COUNT (SIM_OPERATION_COUNT + 1)
@@ -197,9 +193,5 @@ uint64_t sim_clients_longest_without(const struct sim_clients *clients,
 struct sim_latency
 sim_clients_latency_of_node(const struct sim_clients *clients, uint32_t node,
                             uint64_t *silent);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

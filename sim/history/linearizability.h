@@ -36,10 +36,6 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* --- a history ----------------------------------------------------------- */
 
 enum sim_history_kind {
@@ -345,9 +341,5 @@ sim_linearizability_describe(const struct sim_history *history,
 
 /* Frees what the verdict owns. */
 void sim_linearizability_free(struct sim_linearizability *verdict);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

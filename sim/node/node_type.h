@@ -5,10 +5,6 @@
 
 #include "sim/node.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 #define SIM_NODE_TYPE_PROBLEM_SIZE 128u
 
 /* Whether a table that was compiled elsewhere can be used; if not, `problem`
@@ -25,9 +21,5 @@ struct sim_node_type sim_node_type_extend(const struct sim_node_type *type);
  * classify() are SIM_MESSAGE_OTHER, those without describe() say nothing, and
  * inspect() of none shows nothing. */
 struct sim_node_type sim_node_type_complete(const struct sim_node_type *type);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

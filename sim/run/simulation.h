@@ -15,10 +15,6 @@
 #include "sim/simulation.h" /* IWYU pragma: export */
 #include "sim/world/options.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* The faults that have taken place: a bit for each of the first 64 items of
  * /faults and of /nemeses. */
 struct sim_struck {
@@ -110,9 +106,8 @@ struct sim_run_result {
     /* --- counts of the cluster --- */
     uint64_t elections, highest_term, commits;
     uint64_t crashes, restarts, faults;
-    /* Requests to change members or leaders: made, completed, and refused
-     * without a retry. */
-    uint64_t wishes, wishes_true, wishes_refused;
+    /* Requests to change members or leaders. A retried one is not refused. */
+    uint64_t requests_made, requests_completed, requests_refused;
     uint64_t configurations; /* That leaders appended to their logs. */
     uint64_t messages_sent, messages_delivered;
     uint64_t messages_dropped, messages_duplicated;
@@ -228,9 +223,5 @@ bool sim_simulation_tell_obstacle(const struct sim_simulation *simulation,
  * nothing was unmet. */
 bool sim_simulation_tell_missed(const struct sim_simulation *simulation,
                                 size_t max_lines, struct sim_why_story *story);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

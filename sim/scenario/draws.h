@@ -8,10 +8,6 @@
 
 #include "sim/scenario/parsed.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 #define SIM_DRAWS 16u /* The number of seeds. */
 
 struct sim_draws {
@@ -29,9 +25,5 @@ sim_scenario_text_read_drawn(struct sim_scenario_text *text,
  * have made all choices, and "seed" is `seed`. The caller frees it. */
 char *sim_scenario_expand_drawn(const char *text, size_t size, uint64_t seed,
                                 const struct sim_draws *draws);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -20,10 +20,6 @@
 #include "sim/scenario/actions.h"
 #include "sim/scenario/scenario.h" /* IWYU pragma: export */
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* --- when ---------------------------------------------------------------- */
 
 enum sim_trigger_kind {
@@ -484,9 +480,5 @@ const char *sim_action_name(enum sim_action_kind kind);
 
 /* Whether what it does lasts until something ends it: "for", or healing. */
 bool sim_action_lasts(const struct sim_action *action);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -426,9 +426,9 @@ Test(faults, a_step_that_stands_above_a_wish_sees_what_comes_of_it)
     cr_expect_eq(result.verdict, SIM_VERDICT_AS_EXPECTED);
     cr_expect_eq(result.crashes, 1);
     cr_expect_eq(result.faults, 1, "a wish is no fault");
-    cr_expect_eq(result.wishes, 1);
-    cr_expect_eq(result.wishes_true, 1);
-    cr_expect_eq(result.wishes_refused, 0);
+    cr_expect_eq(result.requests_made, 1);
+    cr_expect_eq(result.requests_completed, 1);
+    cr_expect_eq(result.requests_refused, 0);
 }
 
 /* Not once a leader has accepted it. */
@@ -462,8 +462,8 @@ Test(faults, a_transfer_is_completed_when_the_other_one_is_elected)
                  cases[i].steps);
         struct sim_run_result result = harness_run(text, 1, NULL);
         cr_expect_eq(result.verdict, SIM_VERDICT_AS_EXPECTED, "case %zu", i);
-        cr_expect_eq(result.wishes_true, cases[i].completed, "case %zu: %u", i,
-                     (unsigned)result.wishes_true);
+        cr_expect_eq(result.requests_completed, cases[i].completed,
+                     "case %zu: %u", i, (unsigned)result.requests_completed);
     }
 }
 
@@ -485,8 +485,8 @@ Test(faults, other_elections_complete_no_transfer)
     for (size_t i = 0; i < 2; i++) {
         struct sim_run_result result = harness_run(scenarios[i], 1, NULL);
         cr_expect_eq(result.elections, 2, "%zu", i);
-        cr_expect_eq(result.wishes, 1);
-        cr_expect_eq(result.wishes_true, 0, "%zu", i);
+        cr_expect_eq(result.requests_made, 1);
+        cr_expect_eq(result.requests_completed, 0, "%zu", i);
     }
 }
 
@@ -498,9 +498,9 @@ Test(faults, a_refused_wish_of_a_nemesis_is_counted_apart)
         1, NULL);
     cr_expect_eq(result.verdict, SIM_VERDICT_AS_EXPECTED);
     cr_expect_eq(result.faults, 0);
-    cr_expect_eq(result.wishes, 3);
-    cr_expect_eq(result.wishes_true, 0);
-    cr_expect_gt(result.wishes_refused, 0);
+    cr_expect_eq(result.requests_made, 3);
+    cr_expect_eq(result.requests_completed, 0);
+    cr_expect_gt(result.requests_refused, 0);
 }
 
 Test(faults, an_optional_step_may_never_happen)

@@ -56,9 +56,9 @@ static void put_metrics(struct sim_json_writer *json,
     sim_json_put_number(json, "snapshots_installed", r->installs);
     sim_json_put_number(json, "configurations", r->configurations);
     sim_json_put_number(json, "faults", r->faults);
-    sim_json_put_number(json, "wishes", r->wishes);
-    sim_json_put_number(json, "wishes_true", r->wishes_true);
-    sim_json_put_number(json, "wishes_refused", r->wishes_refused);
+    sim_json_put_number(json, "wishes", r->requests_made);
+    sim_json_put_number(json, "wishes_true", r->requests_completed);
+    sim_json_put_number(json, "wishes_refused", r->requests_refused);
     sim_json_put_number(json, "crashes", r->crashes);
     sim_json_put_number(json, "restarts", r->restarts);
     sim_json_put_number(json, "messages_sent", r->messages_sent);

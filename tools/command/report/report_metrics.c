@@ -94,10 +94,10 @@ static void print_metrics_of_features(FILE *out, const struct sim_run_result *r)
     if (r->configurations > 0) {
         print_counts(out, "members", "configuration|s", &r->configurations);
     }
-    if (r->wishes > 0) {
-        print_counts(
-            out, "requests", "made,completed,rejected",
-            (uint64_t[]){r->wishes, r->wishes_true, r->wishes_refused});
+    if (r->requests_made > 0) {
+        print_counts(out, "requests", "made,completed,rejected",
+                     (uint64_t[]){r->requests_made, r->requests_completed,
+                                  r->requests_refused});
     }
     if (r->snapshots + r->installs > 0) {
         print_counts(out, "snapshots", "made,installed",

@@ -248,7 +248,7 @@ static void measure(struct part *part, struct sim_simulation *simulation)
     run->time_us = end->violated ? end->violation.time_us : end->time_us;
     run->total_steps = sim_simulation_whereabouts(simulation).step;
     run->end_us = end->time_us;
-    run->actions = end->faults + end->wishes + end->proposals;
+    run->actions = end->faults + end->requests_made + end->proposals;
     run->cost =
         end->bytes_sent / BYTES_SENT_IN_A_STEP +
         (!program_is_type(part->oracle.node_type)
