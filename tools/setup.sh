@@ -129,7 +129,9 @@ python_with() { # MODULE
     return 1
 }
 
+# What an older clang can link says nothing about the libraries of this one.
 clang_links() { # PROGRAM OPTION...
+    has_version 22 clang -dumpversion || return 1
     probe=$(mktemp -d) || return 1
     printf '#include <stdlib.h>\n%s\n' "$1" >"$probe/probe.c"
     shift

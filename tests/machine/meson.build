@@ -42,6 +42,8 @@ test('configure', find_program('configure.sh'), args: ['meson', cc.cmd_array()],
   timeout: 120,
 )
 
+test('old_clang', find_program('old_clang.sh'), suite: 'machine')
+
 # One list of dependencies, and a build that follows the machine.
 if 'yaml' in python_with
   test('dependencies', python_with['yaml'], args: files('lists.py'),
