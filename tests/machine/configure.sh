@@ -51,7 +51,7 @@ executable('embed', 'embed.c', 'tick_node.c', 'tick_raft.c',
 test('server', executable('server', 'server.c',
   dependencies: dependency('raftsim-raft')))
 END
-CFLAGS='-O0' setup within "$scratch/theirs" --buildtype=plain \
+CFLAGS='-O0 -DNDEBUG' setup within "$scratch/theirs" --buildtype=plain \
     --force-fallback-for=raftsim,raftsim-raft
 [ "$("$meson" introspect --tests "$scratch/within" | grep -o '"cmd"' |
     wc -l)" = 1 ] || fail "a subproject brings its tests"
@@ -62,6 +62,33 @@ CFLAGS='-O0' setup within "$scratch/theirs" --buildtype=plain \
 case $(flags within raft/raft.c) in
 *-O3* | *-flto*) fail "CFLAGS=-O0 is not respected" ;;
 esac
+
+# compile FOLDER FILE [PROGRAM]: as the build would, with PROGRAM before the compiler.
+compile() {
+    python3 - "$scratch/$1" "$2" "${3-}" <<'END'
+import json, re, subprocess, sys
+folder, file, program = sys.argv[1:]
+rows = json.load(open(folder + "/compile_commands.json"))
+command = next(row["command"] for row in rows if row["file"].endswith(file))
+command = re.sub(r"^\S*ccache ", "", command)
+command = re.sub(r"-MF \S+ -o \S+", "-MF one.d -o one.o", command)
+subprocess.run(f"{program} {command}", shell=True, cwd=folder, check=True)
+END
+}
+
+compile within sim/base/event_queue.c
+nm "$scratch/within/one.o" | grep -q __assert_fail ||
+    fail "CFLAGS=-DNDEBUG turns the assertions off"
+
+# With some options, ccache stores each object and never finds it again.
+if command -v ccache >/dev/null; then
+    (
+        export CCACHE_DIR="$scratch/ccache" CCACHE_DEPEND=1
+        compile within sim/base/event_queue.c ccache
+        compile within sim/base/event_queue.c ccache
+        ccache --print-stats | grep -q '^direct_cache_hit.1$'
+    ) || fail "ccache does not know a source that it has just compiled"
+fi
 
 # --- a distribution -----------------------------------------------------------
 
