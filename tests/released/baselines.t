@@ -23,6 +23,17 @@ of its baselines names may still be old. The files in baselines/ that these case
   $ raftsim merge r.json --baseline b.json --update-baseline &>out; raftsim merge r.json --baseline b.json | pick -o '^PASSED'
   PASSED
 
+## After an update, a new defect fails although an old one was fixed before it (all)
+
+The old entry has a run among the follow-ups, which a correct Raft does not get.
+
+  $ change; cp $released/baselines/any-log.json b.json
+  $ verdict b.json --runs 100 --update-baseline
+  PASSED
+  $ change "$misstates"; verdict b.json --runs 40
+  FAILED
+  [1]
+
 ## An entry for a voter's defect does not accept a candidate's (all)
 
   $ change "$any_log"; verdict $released/baselines/any-log.json

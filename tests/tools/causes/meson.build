@@ -1,1 +1,1 @@
-tools_units += files('test_decision.c', 'test_grouping.c')
+tools_units += files('test_baseline.c', 'test_decision.c', 'test_grouping.c')

@@ -78,9 +78,15 @@ static bool has_same_statement(const struct identity *known,
 {
     const char *statement = known->parts[IDENTITY_STATEMENT];
     const char *cut = strstr(statement, " " MIGRATE_CUT);
-    return cut != nullptr ? strncmp(own->parts[IDENTITY_STATEMENT], statement,
-                                    (size_t)(cut - statement)) == 0
-                          : has_same_part(known, own, IDENTITY_STATEMENT);
+    if (cut == nullptr) {
+        return has_same_part(known, own, IDENTITY_STATEMENT);
+    }
+
+    /* Today's statement may also have its condition in front. */
+    char *part = sim_format("%.*s", (int)(cut - statement), statement);
+    bool has_it = strstr(own->parts[IDENTITY_STATEMENT], part) != nullptr;
+    free(part);
+    return has_it;
 }
 
 /* Compares the parts that a coarse entry has, except for the function. */

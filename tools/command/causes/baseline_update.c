@@ -130,12 +130,12 @@ static void begin_count(struct baseline *baseline,
 }
 
 /* Replaces the counts of the topics that had runs, and adds the broken rules.
- */
+ * The follow-ups are always counted anew, because a fix leaves none to make. */
 static void recount(struct baseline *baseline, const struct findings *findings,
                     const struct topic_list *topics)
 {
     for (uint32_t topic = 0; topic < topics->count; topic++) {
-        if (topics->items[topic].runs > 0) {
+        if (topics->items[topic].runs > 0 || !topics->items[topic].has_rate) {
             begin_count(baseline, &topics->items[topic]);
         }
     }
