@@ -106,6 +106,15 @@ The simulated machine has changed since, so a run that passes proves nothing.
   STILL FAILING
   [1]
 
+The message is enough, even if the run has another hash.
+
+  $ sed -E 's/("hash": ")[0-9a-f]{8}/\100000000/' $released/ad35bfd0/saved/restart.json >other-run.json
+  $ cmp -s other-run.json $released/ad35bfd0/saved/restart.json
+  [1]
+  $ raftsim replay other-run.json --node "sh failing.sh restart" --search 0 2>&1 | pick -o '^(STILL FAILING|FAILS DIFFERENTLY)'
+  STILL FAILING
+  [3]
+
 A node that fails in another way is told from it.
 
   $ raftsim replay $released/ad35bfd0/saved/exit.json --node "sh failing.sh invalid" --search 0 2>&1 | pick -o '^(STILL FAILING|FAILS DIFFERENTLY)'

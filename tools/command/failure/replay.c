@@ -79,7 +79,8 @@ static enum replay_end end_of(const struct artifact *artifact,
         return REPLAY_SAME;
     }
     /* An earlier release may have had another name for the same message. */
-    if (artifact->failure.type == FAILURE_CONTRACT && replay->same_hash &&
+    if (artifact->failure.type == FAILURE_CONTRACT &&
+        artifact->text[0] != '\0' &&
         artifact_has_other_machine(artifact, type) &&
         strstr(outcome->result.contract, artifact->text) != NULL) {
         return REPLAY_SAME;
