@@ -5,6 +5,8 @@
 #include <criterion/criterion.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <poll.h>
+#include <pthread.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -81,8 +83,15 @@ Test(pool, tells_how_a_worker_ended)
     expect_nobody_left();
 }
 
+static void let_child_run_first(void)
+{
+    poll(nullptr, 0, 50);
+}
+
 Test(pool, measures_time)
 {
+    /* On a busy machine, a parent may return late from fork(). */
+    cr_assert_eq(pthread_atfork(nullptr, let_child_run_first, nullptr), 0);
     struct pool_recorder recorder;
     recorder_begin(&recorder, 2, false, NULL);
     recorder_submit(&recorder, "exec sleep 0.3", NULL);

@@ -240,8 +240,9 @@ bool child_start(struct child *child, const struct child_options *options)
 {
     int pipes[PIPES][2] = {{-1, -1}, {-1, -1}, {-1, -1}, {-1, -1}};
     int kill_pipe[2] = {-1, -1};
-    uint64_t core =
-        options->shares_cpu ? affinity_pin_self(wall_clock_us()) : 0;
+    /* The child may run for a while before fork() returns in the parent. */
+    uint64_t started_us = wall_clock_us();
+    uint64_t core = options->shares_cpu ? affinity_pin_self(started_us) : 0;
     if (options->own_group && options->argv != NULL) {
         open_kill_pipe(kill_pipe);
     }
@@ -258,7 +259,7 @@ bool child_start(struct child *child, const struct child_options *options)
                             .status = pipes[STATUS][0],
                             .kill_pipe = {kill_pipe[0], kill_pipe[1]},
                             .own_group = options->own_group,
-                            .started_us = wall_clock_us(),
+                            .started_us = started_us,
                             .core = core,
                             .end.complaint = ""};
     if (options->crash_file != NULL) {
@@ -490,6 +491,7 @@ bool child_request_copy(struct child *copy, const struct child *original,
                         const char *request)
 {
     int pipes[PIPES][2] = {{-1, -1}, {-1, -1}, {-1, -1}, {-1, -1}};
+    uint64_t started_us = wall_clock_us();
     adopt_orphans(true);
     bool is_sent = open_stream(pipes[IN], IN, CHILD_PIPE) &&
                    open_stream(pipes[OUT], OUT, CHILD_PIPE) &&
@@ -505,7 +507,7 @@ bool child_request_copy(struct child *copy, const struct child *original,
                            .status = -1,
                            .kill_pipe = {-1, -1},
                            .own_group = true,
-                           .started_us = wall_clock_us(),
+                           .started_us = started_us,
                            .end.complaint = ""};
     return is_sent;
 }
