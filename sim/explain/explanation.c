@@ -260,6 +260,7 @@ static bool takes_blame(const struct why_walk *walk,
     locate_line(walk, fact, &line);
     return (line.node == walk->violating_node ||
             broken->node != walk->violating_node) &&
+           /* NOLINTNEXTLINE(clang-analyzer-core.*): a breach has a rule. */
            strcmp(why__rule_of(walk->rec, fact, NULL)->name, broken->rule) == 0;
 }
 

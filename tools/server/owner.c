@@ -30,6 +30,7 @@ static void put_end(const struct sockaddr_storage *end, __be32 ip[4],
         *port = ip6->sin6_port;
     } else {
         const struct sockaddr_in *ip4 = (const struct sockaddr_in *)end;
+        /* NOLINTNEXTLINE(clang-analyzer-core.*): the kernel has filled it. */
         ip[0] = ip4->sin_addr.s_addr;
         *port = ip4->sin_port;
     }

@@ -125,7 +125,7 @@ int main(int argc, char **argv)
         deadlock();
     }
     while (node[0] != '1' || listen(listener, 64) != 0) {
-        sleep(1);
+        sleep(1); /* NOLINT(clang-analyzer-unix.*): deadlock() does not end. */
     }
     for (pthread_t thread;; pthread_detach(thread)) {
         int *client = malloc(sizeof *client);

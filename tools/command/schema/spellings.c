@@ -82,6 +82,7 @@ static void put_time(struct sim_text *json, bool is_range, bool may_be_zero)
 {
     struct sim_text units = {0};
     add_synonyms(&units, sim_unit_synonyms);
+    assert(units.bytes != nullptr);
     sim_text_add(json, STRING_MATCHING "\"^-?" NUMBER "(%s)$\"}%s",
                  units.bytes + 1, may_be_zero ? ", {\"const\": 0}" : "");
     if (is_range) {
@@ -99,6 +100,7 @@ static void put_node(struct sim_text *json, bool is_selector)
 {
     struct sim_text prefixes = {0};
     add_words(&prefixes, sim_node_prefixes);
+    assert(prefixes.bytes != nullptr);
     sim_text_add(json, STRING_MATCHING "\"^((%s)[ _-]?[1-9][0-9]*",
                  prefixes.bytes + 1);
     if (is_selector) {

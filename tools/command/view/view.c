@@ -234,6 +234,7 @@ static void put_run(struct sim_json_writer *json, struct view *view,
     sim_json_put_raw(json, "run", excerpt->records.text, excerpt->records.size);
     sim_json_close_object(json);
     sim_json_writer_clear(&excerpt->records);
+    subject->runner.inspector = nullptr;
     if (is_explained) {
         sim_why_story_free(&narrative);
     }

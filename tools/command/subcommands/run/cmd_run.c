@@ -201,11 +201,9 @@ static enum exit_code run_file(struct run *run, const char *const *files, int i)
     struct sim_remarks changes = {0};
     struct run_request request = run->request;
     request.changes = &changes;
-    run->changes = &changes;
     struct scenario_source source = read_source(&request, files[i]);
     const struct input_text text = source.edited;
     const char *bytes = text.bytes;
-    run->source = &source;
     struct sim_scenario *scenario =
         bytes == NULL
             ? NULL
@@ -234,8 +232,13 @@ static enum exit_code run_file(struct run *run, const char *const *files, int i)
                         seed != NULL ? *seed : scenario->seed);
         struct demands demands =
             demands_of(files[i], &source.written, &request.set);
+        run->changes = &changes;
+        run->source = &source;
         run->demands = &demands;
         run_isolated(run, &work.base, &code);
+        run->changes = nullptr;
+        run->source = nullptr;
+        run->demands = nullptr;
         demands_clear(&demands);
     }
     sim_scenario_free(scenario);
