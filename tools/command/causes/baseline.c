@@ -83,10 +83,10 @@ static bool has_same_statement(const struct identity *known,
     }
 
     /* Today's statement may also have its condition in front. */
-    char *part = sim_format("%.*s", (int)(cut - statement), statement);
-    bool has_it = strstr(own->parts[IDENTITY_STATEMENT], part) != nullptr;
-    free(part);
-    return has_it;
+    const char *whole = own->parts[IDENTITY_STATEMENT];
+    size_t size = (size_t)(cut - statement);
+    return strncmp(whole, statement, size) == 0 ||
+           strncmp(identity_without_condition(whole), statement, size) == 0;
 }
 
 /* Compares the parts that a coarse entry has, except for the function. */

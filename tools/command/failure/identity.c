@@ -107,6 +107,24 @@ static bool is_condition(const char *line)
     return false;
 }
 
+/* This separates the line of a statement from that of its caller. */
+#define BEFORE_CALLER " from "
+
+const char *identity_without_condition(const char *statement)
+{
+    if (!is_condition(statement)) {
+        return statement;
+    }
+
+    /* A bare line has no space, so it is the last word before the caller. */
+    const char *caller = strstr(statement, BEFORE_CALLER);
+    const char *line = caller != nullptr ? caller : strchr(statement, '\0');
+    while (line > statement && line[-1] != ' ') {
+        line--;
+    }
+    return line;
+}
+
 void identity_remove_comments(char *line, bool is_python)
 {
     char *to = line;
@@ -169,7 +187,7 @@ static void add_statement(struct sim_text *text,
         if (first + i == frame->line) {
             bool needs_condition =
                 strpbrk(line, " \"") == NULL && is_condition(above);
-            sim_text_add(text, "%s%s %s", text->size > 0 ? " from " : "",
+            sim_text_add(text, "%s%s %s", text->size > 0 ? BEFORE_CALLER : "",
                          needs_condition ? above : "", line);
         }
         above = has_no_code(line) ? above : line;

@@ -87,6 +87,10 @@ uint64_t identity_signature(const struct failed_run *run);
  * part, to be freed. It is "" if that is not known. */
 char *identity_guilty_statement(const struct failed_run *run);
 
+/* Returns the rest of an identity's statement after the condition that stands
+ * in front of a bare line such as "abort();". That is all of it otherwise. */
+const char *identity_without_condition(const char *statement);
+
 /* Removes the comments from a line of C, Go or the like, or else of Python. */
 void identity_remove_comments(char *line, bool is_python);
 
