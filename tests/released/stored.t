@@ -121,6 +121,12 @@ A node that fails in another way is told from it.
   FAILS DIFFERENTLY
   [3]
 
+So is a crash whose message only begins like the saved one.
+
+  $ raftsim replay $released/ad35bfd0/saved/restart.json --node "sh failing.sh error" --search 0 2>&1 | pick -o '^(STILL FAILING|FAILS DIFFERENTLY)'
+  FAILS DIFFERENTLY
+  [3]
+
 ## No command reads past the table of a release's adapter (all)
 
 These are the sizes that the table has had.

@@ -62,6 +62,19 @@ static bool is_saved_crash(const struct artifact *artifact,
                : is_same_crash(failure_message(result), artifact->text, '\0');
 }
 
+/* An earlier release may have had another check for the same message. Today's
+ * message may go on where that one ended, but so may the message of another
+ * failure: "exit code 1: KeyError". A longer one counts only in the same run.
+ */
+static bool has_saved_message(const struct artifact *artifact,
+                              const struct sim_run_result *result,
+                              bool is_same_run)
+{
+    const char *found = strstr(result->contract, artifact->text);
+    return artifact->text[0] != '\0' && found != nullptr &&
+           (is_same_run || strcmp(found, artifact->text) == 0);
+}
+
 static enum replay_end end_of(const struct artifact *artifact,
                               const struct sim_node_type *type,
                               const struct runner_outcome *outcome,
@@ -78,11 +91,9 @@ static enum replay_end end_of(const struct artifact *artifact,
         is_saved_crash(artifact, type, &outcome->result)) {
         return REPLAY_SAME;
     }
-    /* An earlier release may have had another name for the same message. */
     if (artifact->failure.type == FAILURE_CONTRACT &&
-        artifact->text[0] != '\0' &&
         artifact_has_other_machine(artifact, type) &&
-        strstr(outcome->result.contract, artifact->text) != NULL) {
+        has_saved_message(artifact, &outcome->result, replay->same_hash)) {
         return REPLAY_SAME;
     }
     return replay_end_of(failure, &artifact->failure);
