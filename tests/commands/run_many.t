@@ -198,7 +198,7 @@ The two that print nothing start first, and so have had as much time for a bar.
   >   await test -s $kind.pid
   > done
   $ await grep -q ' runs, .* runs, ' loud; { kill -KILL $piped $(cat quiet.pid loud.pid); wait; } 2>/dev/null
-  $ tr '\r' '\n' <loud | sed '/^$/d; /Killed/d' | tail -n 1 | grep -c ' runs, '
+  $ tr '\r' '\n' <loud | sed 's/\x1b\[K//; /^$/d; /Killed/d' | tail -n 1 | grep -c ' runs, '
   1
   $ cat quiet piped | grep -c ' runs, '
   0

@@ -114,6 +114,11 @@ class Server:
         self.process.send_signal(how)
         return self.process.wait(60)
 
+    def check_end(self, code):
+        """A server does not wait long for its disk, which a busy machine can hold up."""
+        if code != 0 and not self.stderr().endswith("ended without it\n"):
+            raise RuntimeError("a server did not end well: " + self.stderr())
+
     def ask(self, *words):
         """Sends one command on a new connection, and returns the answer."""
         with Client(self.port, self.host) as client:

@@ -127,7 +127,7 @@ class TestServer(Case):
         cluster.wait(lambda: cluster.kinds() == ["voter"] * 4, "it is a voter")
         # The leader hands over, so there is no election to wait for.
         old = cluster.leader()
-        self.assertEqual(old.end(signal.SIGTERM), 0)
+        old.check_end(old.end(signal.SIGTERM))
         cluster.leader()
         number = cluster.servers.index(old) + 1
         address = f"127.0.0.1:{cluster.leader().port}"

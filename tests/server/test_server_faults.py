@@ -200,12 +200,6 @@ def write_large_values(ports, end):
             time.sleep(0.05)
 
 
-def check_end(server, code):
-    """A server does not wait long for its disk, which a busy machine can hold up."""
-    if code != 0 and not server.stderr().endswith("ended without it\n"):
-        raise RuntimeError("a server did not end well: " + server.stderr())
-
-
 class Faults:
     """Injects random faults into a cluster, one at a time."""
 
@@ -246,7 +240,7 @@ class Faults:
 
     def hand_over(self):
         leader = self.cluster.leader()
-        check_end(leader, leader.end(signal.SIGTERM))
+        leader.check_end(leader.end(signal.SIGTERM))
         leader.start()
         self.hits_leader = True
 
@@ -286,7 +280,7 @@ class Faults:
         self.cluster.servers.remove(server)
         self.ports.remove(server.port)
         self.cluster.servers[0].ask("RAFTKV", "REMOVE", server.number)
-        check_end(server, server.process.wait(60))
+        server.check_end(server.process.wait(60))
         self.ports.append(self.cluster.add().port)
         self.cluster.wait(lambda: self.cluster.kinds() == ["voter"] * SERVERS,
                           "the new one is a voter")

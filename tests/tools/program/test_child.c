@@ -46,7 +46,7 @@ Test(program_child, is_refused_at_its_end_for_memory_that_it_has_freed)
 {
     char *const argv[] = {
         "sh", "-c",
-        "x=$(yes | head -c 30000000); unset x; echo; read x; read x", NULL};
+        "x=$(yes | head -c 30000000); unset x; read x; echo; read x", NULL};
     struct program_refusal refusal = {0};
     struct program_child child = {
         .timeout_s = 600, .refusal = &refusal, .quiet = true};
