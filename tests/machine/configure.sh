@@ -129,6 +129,8 @@ fi
 printf 'Name: raft\nDescription: x\nVersion: 0.99\n' >"$scratch/pc/raft.pc"
 PKG_CONFIG_LIBDIR=$scratch/pc setup newer "$source" -Dtests=disabled \
     -Dmutants=disabled -Db_sanitize=undefined
+! grep -q '^build tests/' "$scratch/newer/build.ninja" ||
+    fail "-Dtests=disabled builds programs for the tests"
 grep -q 'Native kit *: no: it needs Linux on x86-64, and no sanitizer' \
     "$scratch/newer/log" ||
     fail "the summary does not say why the native kit is left out"
