@@ -127,6 +127,29 @@ So is a crash whose message only begins like the saved one.
   FAILS DIFFERENTLY
   [3]
 
+## Such a failure can be shrunk, and so can a crash whose line has moved (all)
+
+  $ cp $released/failing.sh .
+  $ shrinks() { raftsim shrink $1 --node "sh $2" --runs 20 -j 1 -o small.json 2>&1 | pick -o 'from [0-9]+ steps|could not be reproduced'; }
+  $ shrinks $released/ad35bfd0/saved/restart.json 'failing.sh restart'
+  from 6 steps
+  $ sed 's/ended with exit code 7/crashed: KeyError in raft.py:3 in on_timer/' $released/ad35bfd0/saved/exit.json >crashed.json
+  $ shrinks crashed.json 'failing.sh crashed'
+  from 2 steps
+  $ sed 's/raft.py:3/raft.py:8/' failing.sh >moved.sh
+  $ shrinks $released/491bc0e6/saved/program.json 'moved.sh crashed'
+  from 2 steps
+
+Another failure of the same run does not take its place.
+
+  $ sed 's/KeyError in/ValueError in/' failing.sh >other.sh
+  $ shrinks $released/491bc0e6/saved/program.json 'other.sh crashed'
+  could not be reproduced
+  [1]
+  $ shrinks $released/ad35bfd0/saved/restart.json 'failing.sh error'
+  could not be reproduced
+  [1]
+
 ## No command reads past the table of a release's adapter (all)
 
 These are the sizes that the table has had.

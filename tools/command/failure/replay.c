@@ -67,12 +67,26 @@ static bool is_saved_crash(const struct artifact *artifact,
  * failure: "exit code 1: KeyError". A longer one counts only in the same run.
  */
 static bool has_saved_message(const struct artifact *artifact,
-                              const struct sim_run_result *result,
-                              bool is_same_run)
+                              const struct sim_run_result *result)
 {
     const char *found = strstr(result->contract, artifact->text);
     return artifact->text[0] != '\0' && found != nullptr &&
-           (is_same_run || strcmp(found, artifact->text) == 0);
+           (result->hash == artifact->hash ||
+            strcmp(found, artifact->text) == 0);
+}
+
+bool replay_is_renamed(const struct artifact *artifact,
+                       const struct sim_node_type *type,
+                       const struct sim_run_result *result,
+                       const struct failure *failure)
+{
+    if (failure->is_crash && artifact->failure.is_crash &&
+        is_saved_crash(artifact, type, result)) {
+        return true;
+    }
+    return artifact->failure.type == FAILURE_CONTRACT &&
+           artifact_has_other_machine(artifact, type) &&
+           has_saved_message(artifact, result);
 }
 
 static enum replay_end end_of(const struct artifact *artifact,
@@ -87,13 +101,7 @@ static enum replay_end end_of(const struct artifact *artifact,
     if (failure->type == FAILURE_NONE) {
         return replay->raftsim_changed ? REPLAY_OUTDATED : REPLAY_PASSED;
     }
-    if (failure->is_crash && artifact->failure.is_crash &&
-        is_saved_crash(artifact, type, &outcome->result)) {
-        return REPLAY_SAME;
-    }
-    if (artifact->failure.type == FAILURE_CONTRACT &&
-        artifact_has_other_machine(artifact, type) &&
-        has_saved_message(artifact, &outcome->result, replay->same_hash)) {
+    if (replay_is_renamed(artifact, type, &outcome->result, failure)) {
         return REPLAY_SAME;
     }
     return replay_end_of(failure, &artifact->failure);

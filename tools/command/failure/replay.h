@@ -85,6 +85,14 @@ uint64_t replay_diverged_at(const struct replay *replay);
 
 enum replay_state replay_state(const struct replay *replay);
 
+/* Returns whether a run's `failure` is the saved one by its message, whatever
+ * its check. The check of a program's crash names a line, which edits move, and
+ * earlier releases had other checks. Call it right after the run. */
+bool replay_is_renamed(const struct artifact *artifact,
+                       const struct sim_node_type *type,
+                       const struct sim_run_result *result,
+                       const struct failure *failure);
+
 /* Returns whether the failure is a stall without a guilty step. If its run
  * diverges, only its rate can show a fix. */
 bool replay_needs_rate(const struct artifact *artifact,

@@ -16,8 +16,10 @@
 #include "sim/scenario/parsed.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/wall_clock.h"
+#include "tools/command/failure/artifact.h"
 #include "tools/command/failure/post_mortem.h"
 #include "tools/command/failure/regression.h"
+#include "tools/command/failure/replay.h"
 #include "tools/command/failure/root_cause.h"
 #include "tools/command/guard/leaks.h"
 #include "tools/command/process/child.h"
@@ -145,7 +147,9 @@ struct first {
     struct child_work base;
     const struct sim_scenario *scenario;
     struct runner_options runner;
+    const struct artifact *saved; /* If the run is that of a saved failure. */
     struct failure failure;
+    bool is_renamed; /* The failure is the saved one, by its message. */
     bool is_refused;
 };
 
@@ -156,39 +160,66 @@ static int run_first(struct child_work *self)
     signal(SIGINT, SIG_IGN); /* The parent ends this process. */
     runner_run(first->scenario, &first->runner, NULL, &outcome);
     failure_of(&first->failure, &outcome.result, false);
-    first->is_refused =
-        program_report_refusal(first->runner.simulation.node_type);
+    const struct sim_node_type *type = first->runner.simulation.node_type;
+    first->is_renamed =
+        first->saved != nullptr &&
+        replay_is_renamed(first->saved, type, &outcome.result, &first->failure);
+    first->is_refused = program_report_refusal(type);
     program_end_idle_processes();
     return 0;
+}
+
+/* Makes the run in a child, and fills in the last members of `run`. */
+static bool make_first_run(struct oracle *oracle, uint64_t seed,
+                           struct first *run)
+{
+    struct first *shared = child_share(sizeof *shared);
+    struct crash_file file = crash_file_new();
+    struct child child;
+    *shared = *run;
+    shared->base.run = run_first;
+    shared->runner.simulation = options_of(oracle, seed, SIM_UNLIMITED);
+    oracle_run_child(
+        oracle, &child,
+        &(struct child_options){.work = &shared->base, .crash_file = &file});
+    *run = *shared;
+    child_unshare(shared, sizeof *shared);
+    if (run->is_refused) {
+        program_set_refused(oracle->node_type);
+    }
+    if (!child.end.returned) {
+        struct death death = death_read(&child.end);
+        run->failure = death.failure;
+        run->is_renamed = false;
+        death_clear(&death);
+    }
+    crash_file_free(&file);
+    oracle->error = child.end.kind == CHILD_NOT_STARTED ? child.end.code : 0;
+    return oracle->error == 0 && child.end.kind != CHILD_STOPPED;
 }
 
 bool oracle_find_failure(struct oracle *oracle,
                          const struct sim_scenario *scenario, uint64_t seed,
                          struct failure *failure)
 {
-    struct first *first = child_share(sizeof *first);
-    struct crash_file file = crash_file_new();
-    struct child child;
-    *first = (struct first){.base = {run_first},
-                            .scenario = scenario,
-                            .runner.simulation =
-                                options_of(oracle, seed, SIM_UNLIMITED)};
-    oracle_run_child(
-        oracle, &child,
-        &(struct child_options){.work = &first->base, .crash_file = &file});
-    *failure = first->failure;
-    if (first->is_refused) {
-        program_set_refused(oracle->node_type);
-    }
-    child_unshare(first, sizeof *first);
-    if (!child.end.returned) {
-        struct death death = death_read(&child.end);
-        *failure = death.failure;
-        death_clear(&death);
-    }
-    crash_file_free(&file);
-    oracle->error = child.end.kind == CHILD_NOT_STARTED ? child.end.code : 0;
-    return oracle->error == 0 && child.end.kind != CHILD_STOPPED;
+    struct first run = {.scenario = scenario};
+    bool has_ended = make_first_run(oracle, seed, &run);
+    *failure = run.failure;
+    return has_ended;
+}
+
+struct failure oracle_update_failure(struct oracle *oracle,
+                                     const struct artifact *saved)
+{
+    struct first run = {.scenario = saved->scenario, .saved = saved};
+    bool may_be_renamed =
+        saved->failure.is_crash ||
+        (saved->failure.type == FAILURE_CONTRACT &&
+         artifact_has_other_machine(saved, oracle->node_type));
+    return may_be_renamed && make_first_run(oracle, saved->seed, &run) &&
+                   run.is_renamed
+               ? run.failure
+               : saved->failure;
 }
 
 /* --- in a worker ---------------------------------------------------------- */

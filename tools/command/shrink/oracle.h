@@ -11,6 +11,7 @@
 #include "sim/check/stall_kind.h"
 #include "tools/command/failure/failure.h"
 
+struct artifact;
 struct cJSON;
 struct task_pool;
 
@@ -77,6 +78,11 @@ struct oracle {
 bool oracle_find_failure(struct oracle *oracle,
                          const struct sim_scenario *scenario, uint64_t seed,
                          struct failure *failure);
+
+/* Returns a saved failure as the present build has it. If its check may have
+ * changed, as replay_is_renamed() describes, that takes a run. */
+struct failure oracle_update_failure(struct oracle *oracle,
+                                     const struct artifact *saved);
 
 /* Runs one candidate, or `n` with GOAL_FIRST side by side. Returns the first
  * that reaches its goal, and stores its run in `result`. Returns NULL if none

@@ -289,8 +289,10 @@ static enum exit_code load_saved_failure(struct shrinker *command,
         !can_shrink(command, path, &artifact->failure)) {
         return EXIT_BAD_INPUT;
     }
+    const struct failure failure =
+        oracle_update_failure(&command->shrink.oracle, artifact);
     shrink_init(&command->shrink, artifact->expanded.bytes, command->seed,
-                &artifact->failure);
+                &failure);
     return EXIT_AS_EXPECTED;
 }
 
