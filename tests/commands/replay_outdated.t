@@ -80,6 +80,28 @@ The releases 1.3.0 and 1.4.0 have the label 9. They ran a scenario with an earli
   0: "exit_code":1 "end":"outdated"
   999: "exit_code":1 "end":"outdated"
 
+## A run of release 1.4.0 that a mend of a kit may have changed does not pass (all)
+
+With another WAIT, the run leaves its recording. Nothing shows whether the node or raftsim is the reason.
+
+  $ ends() { # LABEL WAIT
+  >   mkdir -p kept; sed 's/"machine_version": 10/"machine_version": '$1/ f/one-1.json >kept/one.json
+  >   echo "$*:" $(WAIT=$2 raftsim replay kept/one.json --search 0 --json | members exit_code state)
+  > }
+  $ new >out; ends 10 2000; ends 9 1000; ends 9 2000
+  10 2000: "exit_code":0 "state":"undecided"
+  9 1000: "exit_code":0 "state":"fixed"
+  9 2000: "exit_code":1 "state":"undecided"
+  $ WAIT=2000 raftsim sweep one.json --seeds 1..1 -j 1 --node ./picky --corpus kept 2>/dev/null | pick -o '1 outdated|^PASSED|^FAILED'
+  1 outdated
+  FAILED
+  [1]
+
+A node without a kit keeps its exit code.
+
+  $ export CALLS=false; rm -r f; new >out; ends 9 2000
+  9 2000: "exit_code":0 "state":"undecided"
+
 ## The label of a scenario changes no run, and `run` says so
 
   $ for label in 3 9; do raftsim run one.json --set machine_version=$label --json | members hash; done | uniq | wc -l

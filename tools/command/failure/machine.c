@@ -36,3 +36,8 @@ bool machine_differs_for_failure(uint64_t saved,
                ? machine_differs_for_scenario(scenario, type)
                : saved != MACHINE_VERSION;
 }
+
+bool machine_may_be_mended(uint64_t saved, const struct sim_node_type *type)
+{
+    return saved < MACHINE_VERSION && machine_is_labelled(type);
+}

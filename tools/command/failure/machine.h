@@ -25,4 +25,8 @@ bool machine_differs_for_failure(uint64_t saved,
                                  const struct sim_scenario *scenario,
                                  const struct sim_node_type *type);
 
+/* Returns whether a mend of raftsim may have changed the run of a failure with
+ * this label, although the machine is the same. */
+bool machine_may_be_mended(uint64_t saved, const struct sim_node_type *type);
+
 #endif

@@ -13,6 +13,7 @@
 #include "tools/command/cli/progress_bar.h"
 #include "tools/command/failure/failures.h"
 #include "tools/command/failure/isolation.h"
+#include "tools/command/failure/machine.h"
 #include "tools/command/failure/timeouts.h"
 #include "tools/command/guard/sanitizer.h"
 #include "tools/command/load/node.h"
@@ -684,6 +685,23 @@ void replay_search(const struct artifact *artifact,
 }
 
 /* --- the result ----------------------------------------------------------- */
+
+void replay_consider_mends(const struct artifact *artifact,
+                           const struct sim_node_type *type,
+                           struct replay *replay)
+{
+    uint64_t diverged_at = replay_diverged_at(replay);
+    uint64_t guilty_step = replay->root_cause.step;
+    bool node_has_changed = guilty_step != 0 && guilty_step < diverged_at &&
+                            replay->violation_step == 0;
+    enum replay_state state = replay_state(replay);
+    if ((state == REPLAY_STATE_DIVERGED || state == REPLAY_STATE_BREAKS_RULE) &&
+        diverged_at != 0 && !node_has_changed &&
+        machine_may_be_mended(artifact->machine_version, type)) {
+        replay->raftsim_changed = true;
+        replay->end = REPLAY_OUTDATED;
+    }
+}
 
 enum exit_code replay_exit_code(const struct replay *replay,
                                 enum exit_code code)

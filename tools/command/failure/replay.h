@@ -85,6 +85,13 @@ uint64_t replay_diverged_at(const struct replay *replay);
 
 enum replay_state replay_state(const struct replay *replay);
 
+/* Makes the end REPLAY_OUTDATED if the run of an earlier release has left its
+ * recording, and a mend of raftsim may be the only reason. Without that, a
+ * defect that is still there could pass. Call it after the search. */
+void replay_consider_mends(const struct artifact *artifact,
+                           const struct sim_node_type *type,
+                           struct replay *replay);
+
 /* Returns whether a run's `failure` is the saved one by its message, whatever
  * its check. The check of a program's crash names a line, which edits move, and
  * earlier releases had other checks. Call it right after the run. */
