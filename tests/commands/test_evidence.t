@@ -104,6 +104,17 @@ The node notes what has been printed when it is started for shrinking, whose fol
   UNSAFE: Node 1 logs a request that was not accepted for that index
   Repeat: raftsim run test/churn --seed 1 --node ./logged-twice.so --portable
   The search goes on for other causes, and the verdict will repeat this one.
+
+A slow machine shows it in any other case too, so the transcripts ignore it.
+
+  $ preview() { sed '/^With --stop-after/{n; q}' err; echo 'UNSAFE: The verdict'; }
+  $ preview
+  UNSAFE: The verdict
+  $ preview | without_progress | wc -l
+  1
+
+The verdict repeats it, and is the same as without it.
+
   $ mkdir tmp; for quiet in '' -q; do
   >   TMPDIR=tmp raftsim test --node ./logged-twice.so --time 1h --stop-after 12 --no-shrink $quiet --json r$quiet.json 2>&1 | grep -c '^UNSAFE'
   > done

@@ -131,12 +131,15 @@ has_worked() { # PID
 }
 
 # Removes the lines about progress, which appear only on a slow machine. The note on the
-# pace is wrapped, so each of its sentences may begin a line.
+# pace is wrapped, so each of its sentences may begin a line. A slow test also prints its
+# first cause ahead of the verdict: a title in capitals, and lines that begin otherwise.
 without_progress() {
     local pace='At this pace,|Anything that shortens|A thread (that )?polls'
     pace+='|Unless the machine is busy,|Fewer messages help'
+    local preview='[A-Z]{4}[A-Z ]*: [^\n]*\n(([A-Z]?[^A-Z\n][^\n]*)?\n)*'
+    preview+='With --stop-after 1, it ends at the first failure\.\n\n'
     sed -E -e '\|/s, |d; /^raftsim: still running: /d' \
-        -e "/^($pace) /"'{:more; /\.$/d; N; b more}'
+        -e "/^($pace) /"'{:more; /\.$/d; N; b more}' | sed -Ez "s/(^|\n)$preview/\\1/"
 }
 
 # Leaves a case out under sanitizers. They need more address space than a limit would

@@ -61,6 +61,11 @@ PACE = re.compile(  # see without_progress in helpers.sh
     rb"|Unless the machine is busy,|Fewer messages help) .*?\.\n",
     re.MULTILINE | re.DOTALL,
 )
+PREVIEW = re.compile(  # the first cause, which a slow test prints ahead of its verdict
+    rb"^  [A-Z]{4}[A-Z ]*: .*\n(  (?![A-Z]{2}|\$ ).*\n)*?"
+    rb"  With --stop-after 1, it ends at the first failure\.\n  \n",
+    re.MULTILINE,
+)
 PYTHON_OF_KIT = (3, 11)  # the oldest that the Python kit supports
 # This limit is for a case that hangs. Under sanitizers, a case can need four minutes of
 # processor time, and it shares the processors with several others.
@@ -175,7 +180,7 @@ def run(case: Case, build: Path) -> Outcome | None:
         return None
     if came[-len(END_MARKER) :] != END_MARKER:
         return Outcome(came, False)
-    came = PACE.sub(b"", b"".join(came)).splitlines(keepends=True)
+    came = PREVIEW.sub(b"", PACE.sub(b"", b"".join(came))).splitlines(keepends=True)
     came = [line for line in came if not PROGRESS.match(line)]
     lines = []
     pairs = zip(split_at_commands(written), split_at_commands(came))
