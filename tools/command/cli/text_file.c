@@ -81,6 +81,7 @@ static char *from_utf16(char *text, size_t *size)
     if (high < 0) {
         return text;
     }
+    /* NOLINTNEXTLINE(clang-analyzer-optin.taint.*): read_all() has a limit. */
     char *converted = calloc(*size / 2 * 3 + 1, 1);
     if (converted == NULL) {
         return give_up(text, ENOMEM);
