@@ -168,6 +168,17 @@ A restart does not lose a vote that the node has never recorded.
   $ unwrap <out | pick -o 'in this reply, but [^:]*'
   in this reply, but does not record it in durable.Choice
 
+## Packages that Go has compiled for another cache of raftsim hide no guilty step (long)
+
+Go finds a standard package by its content, and keeps the path at which it first compiled it.
+
+  $ export GOCACHE=$PWD/go-build
+  $ XDG_CACHE_HOME=$PWD/first built
+  $ cp -r ../tests/nodes/lab/ wrong
+  $ sed -i 's/^\tisLate := .*/&\n\tisNew := ballot.Epoch > r.Epoch/; s/^\tr.Choice = ballot.From/\tif isNew { & }/' wrong/raft/election.go
+  $ XDG_CACHE_HOME=$PWD/second raftsim explain test/recoveries --seed 3 --portable --node wrong 2>/dev/null | pick 'Guilty step'
+  Guilty step: Node 1 grants a vote that it does not record
+
 ## A commit index beyond the log has its statement (all)
 
   $ cp -r ../tests/nodes/go/ mine; sed -i 's/^\ts.commitTo(r.Commit)/\ts.commit = len(s.log)/' mine/raft/raft.go

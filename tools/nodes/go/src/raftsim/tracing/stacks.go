@@ -66,16 +66,11 @@ func frameOf(call runtime.Frame) (frame, bool) {
 	if _, vendored, found := strings.Cut(importPath, "/vendor/"); found {
 		importPath = vendored
 	}
-	// In a program without marks, glue cannot be told from a library.
-	isLibrary := files != nil && path.IsAbs(call.File) && !isStandard(call.File)
+	// In a program without marks, glue cannot be told from a library. The kit is not known by its
+	// folder, because Go's cache may have compiled each of its packages in another one.
+	isLibrary := files != nil && path.IsAbs(call.File) && !IsKit(call.Function)
 	return frame{call.File, call.Line, declaredName(call.Function)},
 		isLibrary && strings.Contains(strings.ToLower(importPath), "raft")
-}
-
-// isStandard reports whether a source file is in the standard library or in raftsim's packages.
-func isStandard(file string) bool {
-	_, own, _, _ := runtime.Caller(0)
-	return strings.HasPrefix(file, strings.TrimSuffix(own, "raftsim/tracing/stacks.go"))
 }
 
 // split returns the Raft's frames, and the functions that the innermost one is calling.
