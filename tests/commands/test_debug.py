@@ -269,6 +269,12 @@ class Gdb(Folder):
         gdb.type("break strange_step")
         self.assertRegex(gdb.type("continue"), r"Breakpoint \d+, .*strange_step")
 
+    def test_it_stays_in_a_step_that_has_no_lines(self):
+        self.build_example()
+        subprocess.run(["strip", "--strip-debug", "my.so"], cwd=self.folder, check=True)
+        gdb = self.debug("--step", "1")
+        self.assertRegex(gdb.type("info symbol $pc"), r"\n\S*step in section .*my\.so")
+
     def test_it_stops_in_the_library_at_a_violation(self):
         self.save("builtin", **STALE_READ)
         report = json.loads(self.raftsim("explain", "f/s-1.json", "--json").stdout)

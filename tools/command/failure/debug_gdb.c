@@ -108,8 +108,8 @@ void gdb_stop_find(struct gdb_stop *stop, const struct subject *subject,
 }
 
 /* At a function's first instruction, its arguments are not yet where gdb looks
- * for them. So the script takes a 'step' there, and 'step-mode' keeps that from
- * leaving a function that has no lines. */
+ * for them. So the script takes a 'step' there, unless the function has no
+ * lines, because that would leave it. 'info line' sets $_ only if it has. */
 static bool write_script(const struct gdb_stop *stop, FILE *file)
 {
     fputs("handle SIGUSR2 nopass\n"
@@ -121,7 +121,11 @@ static bool write_script(const struct gdb_stop *stop, FILE *file)
     if (stop->object[0] == '\0') {
         fputs("  commands\n"
               "    silent\n"
-              "    with step-mode on -- step\n"
+              "    set $_ = 0\n"
+              "    info line *$pc\n"
+              "    if $_\n"
+              "      step\n"
+              "    end\n"
               "  end\n",
               file);
     } else if (stop->passes > 0) {
