@@ -130,16 +130,10 @@ has_worked() { # PID
     awk '{ exit $14 + $15 < 10 }' "/proc/$1/stat"
 }
 
-# Removes the lines about progress, which appear only on a slow machine. The note on the
-# pace is wrapped, so each of its sentences may begin a line. A slow test also prints its
-# first cause ahead of the verdict: a title in capitals, and lines that begin otherwise.
+# Removes the lines that appear only on a slow machine.
+progress_filter=$PWD/../tests/support/progress.py
 without_progress() {
-    local pace='At this pace,|Anything that shortens|A thread (that )?polls'
-    pace+='|Unless the machine is busy,|Fewer messages help'
-    local preview='[A-Z]{4}[A-Z ]*: [^\n]*\n(([A-Z]?[^A-Z\n][^\n]*)?\n)*'
-    preview+='With --stop-after 1, it ends at the first failure\.\n\n'
-    sed -E -e '\|/s, |d; /^raftsim: still running: /d' \
-        -e "/^($pace) /"'{:more; /\.$/d; N; b more}' | sed -Ez "s/(^|\n)$preview/\\1/"
+    "$CRAM_PYTHON" "$progress_filter"
 }
 
 # Leaves a case out under sanitizers. They need more address space than a limit would

@@ -43,6 +43,7 @@ from typing import NamedTuple
 
 import cram
 from cram._diff import esc, glob, regex
+from progress import without_progress
 
 TOP = Path(__file__).resolve().parents[2]
 TITLE = b"## "
@@ -53,19 +54,6 @@ COMMAND = (b"  $ ", b"  > ")
 END_MARKER = [b"  $ echo finished\n", b"  finished\n"]
 UNEXPECTED = b"  UNEXPECTED: "  # see helpers.sh
 EXIT_CODE = re.compile(rb"  \[\d+\]$")
-PROGRESS = re.compile(
-    rb"  raftsim: (.* runs?, [\d.]+/s, \d+ failed(, \d+ to compare)?|still running: .*)$"
-)
-PACE = re.compile(  # see without_progress in helpers.sh
-    rb"^  (At this pace,|Anything that shortens|A thread (that )?polls"
-    rb"|Unless the machine is busy,|Fewer messages help) .*?\.\n",
-    re.MULTILINE | re.DOTALL,
-)
-PREVIEW = re.compile(  # the first cause, which a slow test prints ahead of its verdict
-    rb"^  [A-Z]{4}[A-Z ]*: .*\n(  (?![A-Z]{2}|\$ ).*\n)*?"
-    rb"  With --stop-after 1, it ends at the first failure\.\n  \n",
-    re.MULTILINE,
-)
 PYTHON_OF_KIT = (3, 11)  # the oldest that the Python kit supports
 # This limit is for a case that hangs. Under sanitizers, a case can need four minutes of
 # processor time, and it shares the processors with several others.
@@ -180,8 +168,7 @@ def run(case: Case, build: Path) -> Outcome | None:
         return None
     if came[-len(END_MARKER) :] != END_MARKER:
         return Outcome(came, False)
-    came = PREVIEW.sub(b"", PACE.sub(b"", b"".join(came))).splitlines(keepends=True)
-    came = [line for line in came if not PROGRESS.match(line)]
+    came = without_progress(b"".join(came)).splitlines(keepends=True)
     lines = []
     pairs = zip(split_at_commands(written), split_at_commands(came))
     for (line, patterns), (_, output) in pairs:
