@@ -96,6 +96,19 @@ With another WAIT, the run leaves its recording. Nothing shows whether the node 
   1 outdated
   FAILED
   [1]
+  $ WAIT=2000 raftsim replay kept/one.json --search 0 | ending | pick -o 'UNDECIDED[^(]*d|diverged from the recording|a mend of raftsim'
+  UNDECIDED: raftsim has changed
+  diverged from the recording
+  a mend of raftsim
+  [1]
+
+Its rate still shows a fix.
+
+  $ sed -i '1a "rate": {"runs": 5, "failed": 5, "steps": "0", "timeouts_us": 0, "nemeses": "0"},' kept/one.json
+  $ WAIT=2000 raftsim replay kept/one.json --search 20 --json | members exit_code state evidence
+  "exit_code":0
+  "state":"fixed"
+  "evidence":"rate"
 
 A node without a kit keeps its exit code.
 

@@ -104,6 +104,35 @@ Test(replay_state, a_suspect_run_leaves_only_the_rate_as_evidence)
     cr_expect_eq(replay_decide(&facts), REPLAY_STATE_BREAKS_RULE);
 }
 
+Test(replay_state, a_mend_outdates_a_diverged_run_that_has_no_evidence)
+{
+    const struct replay_facts open = {.end = REPLAY_PASSED,
+                                      .has_recording = true,
+                                      .diverged_at = 8,
+                                      .was_searched = true,
+                                      .may_be_mended = true};
+    struct replay_facts facts = open;
+    cr_expect_eq(replay_decide(&facts), REPLAY_STATE_OUTDATED);
+    facts.is_rate_gone = true;
+    cr_expect_eq(replay_decide(&facts), REPLAY_STATE_FIXED);
+    facts = open;
+    facts.diverged_at = 0;
+    cr_expect_eq(replay_decide(&facts), REPLAY_STATE_FIXED);
+    facts.breaks_rule = true;
+    cr_expect_eq(replay_decide(&facts), REPLAY_STATE_BREAKS_RULE);
+    facts = open;
+    facts.guilty_step = 8;
+    cr_expect_eq(replay_decide(&facts), REPLAY_STATE_OUTDATED);
+    facts.guilty_step = 7;
+    cr_expect_eq(replay_decide(&facts), REPLAY_STATE_FIXED);
+    facts.was_searched = false;
+    cr_expect_eq(replay_decide(&facts), REPLAY_STATE_DIVERGED);
+    facts.breaks_rule = true;
+    cr_expect_eq(replay_decide(&facts), REPLAY_STATE_BREAKS_RULE);
+    facts.is_guilty_again = true;
+    cr_expect_eq(replay_decide(&facts), REPLAY_STATE_OUTDATED);
+}
+
 /* Returns the chance that a defect which fails with the chance `p` gets a rate
  * in at most `max_runs`, and then passes the search for that rate. */
 static double chance_of_escape(double p, uint64_t max_runs)

@@ -22,6 +22,7 @@ command_sources += files(
   'replay_text.c',
   'root_cause.c',
   'rule_test.c',
+  'saved_message.c',
   'subject.c',
   'timeouts.c',
 )

@@ -1,6 +1,5 @@
 #include "tools/command/failure/replay.h"
 
-#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -14,6 +13,7 @@
 #include "tools/command/failure/failures.h"
 #include "tools/command/failure/isolation.h"
 #include "tools/command/failure/machine.h"
+#include "tools/command/failure/saved_message.h"
 #include "tools/command/failure/timeouts.h"
 #include "tools/command/guard/sanitizer.h"
 #include "tools/command/load/node.h"
@@ -28,68 +28,6 @@
 /* Tracing a run is slow, so a search ends after so many of another cause. */
 #define MAX_RUNS_ELSEWHERE 32u
 
-/* Skips numbers such as "144", "-1" and "0xc0f8". */
-static const char *skip_numbers(const char *text)
-{
-    while (isdigit((unsigned char)text[*text == '-'])) {
-        text += *text == '-';
-        text += strspn(text, strncmp(text, "0x", 2) == 0 ? "0123456789abcdefx"
-                                                         : "0123456789");
-    }
-    return text;
-}
-
-/* Returns whether two crashes have the same message and function, `a` up to an
- * `end`. Their checks may differ: those name the line, which edits move. */
-static bool is_same_crash(const char *a, const char *b, char end)
-{
-    for (;; a++, b++) {
-        a = skip_numbers(a);
-        b = skip_numbers(b);
-        if (*a != *b || *a == '\0') {
-            return *a == end && *b == '\0';
-        }
-    }
-}
-
-/* The files of releases up to 1.1.0 have only the message. */
-static bool is_saved_crash(const struct artifact *artifact,
-                           const struct sim_node_type *type,
-                           const struct sim_run_result *result)
-{
-    return artifact->fingerprint[0] != '\0'
-               ? is_same_crash(program_fingerprint(type), artifact->fingerprint,
-                               '\0')
-               : is_same_crash(failure_message(result), artifact->text, '\0');
-}
-
-/* An earlier release may have had another check for the same message. Today's
- * message may go on where that one ended, but so may the message of another
- * failure: "exit code 1: KeyError". A longer one counts only in the same run.
- */
-static bool has_saved_message(const struct artifact *artifact,
-                              const struct sim_run_result *result)
-{
-    const char *found = strstr(result->contract, artifact->text);
-    return artifact->text[0] != '\0' && found != nullptr &&
-           (result->hash == artifact->hash ||
-            strcmp(found, artifact->text) == 0);
-}
-
-bool replay_is_renamed(const struct artifact *artifact,
-                       const struct sim_node_type *type,
-                       const struct sim_run_result *result,
-                       const struct failure *failure)
-{
-    if (failure->is_crash && artifact->failure.is_crash &&
-        is_saved_crash(artifact, type, result)) {
-        return true;
-    }
-    return artifact->failure.type == FAILURE_CONTRACT &&
-           artifact_has_other_machine(artifact, type) &&
-           has_saved_message(artifact, result);
-}
-
 static enum replay_end end_of(const struct artifact *artifact,
                               const struct sim_node_type *type,
                               const struct runner_outcome *outcome,
@@ -100,9 +38,11 @@ static enum replay_end end_of(const struct artifact *artifact,
         return REPLAY_INTERRUPTED;
     }
     if (failure->type == FAILURE_NONE) {
-        return replay->raftsim_changed ? REPLAY_OUTDATED : REPLAY_PASSED;
+        bool is_outdated =
+            replay->raftsim_changed || saved_message_is_remark(artifact, type);
+        return is_outdated ? REPLAY_OUTDATED : REPLAY_PASSED;
     }
-    if (replay_is_renamed(artifact, type, &outcome->result, failure)) {
+    if (saved_message_is_failure(artifact, type, &outcome->result, failure)) {
         return REPLAY_SAME;
     }
     return replay_end_of(failure, &artifact->failure);
@@ -246,17 +186,11 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
     replay->raftsim_changed =
         artifact_has_other_machine(artifact, simulation->node_type) &&
         (!replay->same_hash || replay->failure.type == FAILURE_NONE);
+    replay->may_be_mended =
+        machine_may_be_mended(artifact->machine_version, simulation->node_type);
     replay->binary_changed =
         artifact_has_other_binary(artifact, simulation->node_type);
     replay->end = end_of(artifact, simulation->node_type, outcome, replay);
-    /* The saved crash may still happen, and only give a remark now. */
-    const struct strvec *guesses = program_guesses(simulation->node_type);
-    for (size_t i = 0; artifact->error[0] != '\0' && i < guesses->count; i++) {
-        if (replay->end == REPLAY_PASSED &&
-            is_same_crash(guesses->items[i], artifact->error, ' ')) {
-            replay->end = REPLAY_OUTDATED;
-        }
-    }
     if (followed != NULL) {
         replay->divergence = followed->parting;
     }
@@ -320,6 +254,8 @@ static enum replay_state state_of(const struct replay *replay, bool uses_rate)
         .breaks_rule = breaks_rule(replay),
         .is_suspect = replay->is_only_suspect || search->n_only_suspect > 0,
         .is_check_off = replay->is_check_off,
+        .may_be_mended = replay->may_be_mended,
+        .is_guilty_again = replay->violation_step > 0,
         .was_searched = search->runs > 0,
         .found_other = search->n_other_failures > 0,
         .is_rate_gone = needed > 0 && search->n_passed >= needed,
@@ -686,28 +622,18 @@ void replay_search(const struct artifact *artifact,
 
 /* --- the result ----------------------------------------------------------- */
 
-void replay_consider_mends(const struct artifact *artifact,
-                           const struct sim_node_type *type,
-                           struct replay *replay)
+bool replay_blames_mend(const struct replay *replay)
 {
-    uint64_t diverged_at = replay_diverged_at(replay);
-    uint64_t guilty_step = replay->root_cause.step;
-    bool node_has_changed = guilty_step != 0 && guilty_step < diverged_at &&
-                            replay->violation_step == 0;
-    enum replay_state state = replay_state(replay);
-    if ((state == REPLAY_STATE_DIVERGED || state == REPLAY_STATE_BREAKS_RULE) &&
-        diverged_at != 0 && !node_has_changed &&
-        machine_may_be_mended(artifact->machine_version, type)) {
-        replay->raftsim_changed = true;
-        replay->end = REPLAY_OUTDATED;
-    }
+    return replay->end == REPLAY_PASSED &&
+           replay_state(replay) == REPLAY_STATE_OUTDATED;
 }
 
 enum exit_code replay_exit_code(const struct replay *replay,
                                 enum exit_code code)
 {
     bool fails_undecided =
-        replay->end == REPLAY_OUTDATED || replay->search.n_elsewhere > 0 ||
+        replay->end == REPLAY_OUTDATED || replay_blames_mend(replay) ||
+        replay->search.n_elsewhere > 0 ||
         (replay->is_strict && replay_is_undecided(replay_state(replay)));
     enum exit_code least = fails_undecided ? EXIT_UNEXPECTED : EXIT_AS_EXPECTED;
     if (replay->end == REPLAY_INTERRUPTED) {

@@ -37,7 +37,8 @@ struct replay {
         is_after_hash; /* The guilty step is in the audit, which has no hash. */
     /* It was saved on another machine, and the run passed or differs. */
     bool raftsim_changed;
-    bool is_check_off; /* The check that failed is off for this node. */
+    bool may_be_mended; /* A later mend of raftsim may change its run. */
+    bool is_check_off;  /* The check that failed is off for this node. */
     /* A headline that says in which way it is, if only the run shows that. */
     const char *why_check_is_off;
     bool binary_changed; /* The Raft is another build than the saved one. */
@@ -85,20 +86,9 @@ uint64_t replay_diverged_at(const struct replay *replay);
 
 enum replay_state replay_state(const struct replay *replay);
 
-/* Makes the end REPLAY_OUTDATED if the run of an earlier release has left its
- * recording, and a mend of raftsim may be the only reason. Without that, a
- * defect that is still there could pass. Call it after the search. */
-void replay_consider_mends(const struct artifact *artifact,
-                           const struct sim_node_type *type,
-                           struct replay *replay);
-
-/* Returns whether a run's `failure` is the saved one by its message, whatever
- * its check. The check of a program's crash names a line, which edits move, and
- * earlier releases had other checks. Call it right after the run. */
-bool replay_is_renamed(const struct artifact *artifact,
-                       const struct sim_node_type *type,
-                       const struct sim_run_result *result,
-                       const struct failure *failure);
+/* Returns whether the state is REPLAY_STATE_OUTDATED only because a mend of
+ * raftsim may have made the run leave its recording. */
+bool replay_blames_mend(const struct replay *replay);
 
 /* Returns whether the failure is a stall without a guilty step. If its run
  * diverges, only its rate can show a fix. */

@@ -4,6 +4,22 @@
 #include <stdio.h>
 #include <string.h>
 
+static bool made_guilty_step(const struct replay_facts *facts)
+{
+    return facts->guilty_step != 0 && facts->guilty_step < facts->diverged_at;
+}
+
+/* Returns `state`, unless a mend may be all that has made the run diverge. It
+ * is not, if the guilty step had its saved input and now keeps the rule. */
+static enum replay_state unless_mended(enum replay_state state,
+                                       const struct replay_facts *facts)
+{
+    bool node_has_changed = made_guilty_step(facts) && !facts->is_guilty_again;
+    return facts->may_be_mended && facts->diverged_at != 0 && !node_has_changed
+               ? REPLAY_STATE_OUTDATED
+               : state;
+}
+
 enum replay_state replay_decide(const struct replay_facts *facts)
 {
     switch (facts->found_again ? REPLAY_SAME : facts->end) {
@@ -21,22 +37,20 @@ enum replay_state replay_decide(const struct replay_facts *facts)
     }
     bool rate_shows_fix = facts->is_rate_gone && !facts->found_other;
     if (facts->breaks_rule || (facts->is_suspect && !rate_shows_fix)) {
-        return REPLAY_STATE_BREAKS_RULE;
+        return unless_mended(REPLAY_STATE_BREAKS_RULE, facts);
     }
     if (facts->is_check_off) {
         return REPLAY_STATE_CHECK_OFF;
     }
     bool made_all_steps = facts->has_recording && facts->diverged_at == 0;
-    bool made_guilty_step =
-        facts->guilty_step != 0 && facts->guilty_step < facts->diverged_at;
-    if (made_all_steps || (made_guilty_step && facts->was_searched)) {
+    if (made_all_steps || (made_guilty_step(facts) && facts->was_searched)) {
         return facts->found_other ? REPLAY_STATE_OTHER_SEEDS_FAIL
                                   : REPLAY_STATE_FIXED;
     }
     if (rate_shows_fix) {
         return REPLAY_STATE_FIXED;
     }
-    return facts->diverged_at != 0 ? REPLAY_STATE_DIVERGED
+    return facts->diverged_at != 0 ? unless_mended(REPLAY_STATE_DIVERGED, facts)
                                    : REPLAY_STATE_UNRECORDED;
 }
 

@@ -28,18 +28,21 @@ struct replay_facts {
     /* A run has only come near to that, as a correct node may. This rules out
      * all evidence but the rate. */
     bool is_suspect;
-    bool is_check_off; /* The check that failed is off for this node. */
-    bool was_searched; /* Other seeds of the scenario were run. */
-    bool found_again;  /* One of them had the same failure. */
-    bool found_other;  /* One of them had another failure. */
-    bool is_rate_gone; /* So many passed that the old rate is ruled out. */
+    bool is_check_off;    /* The check that failed is off for this node. */
+    bool may_be_mended;   /* A later mend of raftsim may change the run. */
+    bool is_guilty_again; /* The replay itself broke the rule, or came near. */
+    bool was_searched;    /* Other seeds of the scenario were run. */
+    bool found_again;     /* One of them had the same failure. */
+    bool found_other;     /* One of them had another failure. */
+    bool is_rate_gone;    /* So many passed that the old rate is ruled out. */
 };
 
 /* A failure is fixed if its check is on, no run fails or breaks the rule of
  * `guilty_step`, and there is one of three kinds of evidence: the replay made
  * each recorded step; it made them through `guilty_step`, and there was a
  * search; or `is_rate_gone`. The states between FIXED and INTERRUPTED are
- * undecided: the replay did not fail, but the defect may still be there. */
+ * undecided: the replay did not fail, but the defect may still be there. Such a
+ * failure is outdated if a mend may be the only reason for its divergence. */
 enum replay_state {
     REPLAY_STATE_STILL_FAILING,
     REPLAY_STATE_FAILS_OTHERWISE, /* The replay failed another check. */

@@ -172,23 +172,32 @@ static void print_place(const char *label, const struct guilty_place *place,
     free(functions);
 }
 
+static void add_change_of_raftsim(struct sim_text *text,
+                                  const struct replay *replay)
+{
+    if (replay->raftsim_changed && replay->same_hash) {
+        sim_text_put(text,
+                     " The run is the same, so only its check has changed.");
+    } else if (replay->raftsim_changed) {
+        sim_text_put(text,
+                     " The run differs from the saved one, and raftsim has "
+                     "changed: the file is from a release that simulated "
+                     "another machine.");
+    } else if (replay_blames_mend(replay)) {
+        sim_text_put(text, " The file is from an earlier release, and a mend "
+                           "of raftsim may be the only reason for that.");
+    } else if (replay->end == REPLAY_OUTDATED) {
+        sim_text_put(text, " The error still happens, but is only a remark.");
+    }
+}
+
 /* Prints the evidence for the replay's state, and advice if it is undecided. */
 static void print_evidence(const struct artifact *artifact,
                            const struct replay *replay, FILE *out)
 {
     const struct replay_search *search = &replay->search;
     struct sim_text text = {0};
-    if (replay->raftsim_changed && replay->same_hash) {
-        sim_text_put(&text,
-                     " The run is the same, so only its check has changed.");
-    } else if (replay->raftsim_changed) {
-        sim_text_put(&text,
-                     " The run differs from the saved one, and raftsim has "
-                     "changed: the file is from a release that simulated "
-                     "another machine.");
-    } else if (replay->end == REPLAY_OUTDATED) {
-        sim_text_put(&text, " The error still happens, but is only a remark.");
-    }
+    add_change_of_raftsim(&text, replay);
     add_root_cause(&text, replay);
     add_search(&text, artifact, replay);
     if (fails_elsewhere(replay)) {

@@ -280,7 +280,10 @@ static void put_replay_result(struct sim_json_writer *json,
     const struct sim_parting *divergence = &replay->divergence;
     sim_json_open_object(json, "replay");
     char text[SIM_RECORDED_STEP_SIZE];
-    sim_json_put_text(json, "end", replay_end_name(replay->end));
+    bool blames_mend = replay_blames_mend(replay);
+    sim_json_put_text(
+        json, "end",
+        replay_end_name(blames_mend ? REPLAY_OUTDATED : replay->end));
     sim_json_put_bool(json, "followed",
                       replay->has_recording && !divergence->parted);
     sim_json_put_bool(json, "same_hash", replay->same_hash);
@@ -289,7 +292,8 @@ static void put_replay_result(struct sim_json_writer *json,
         sim_json_put_text(json, "evidence",
                           replay_rests_on_rate(replay) ? "rate" : "run");
     }
-    json_put_if_true(json, "raftsim_changed", replay->raftsim_changed);
+    json_put_if_true(json, "raftsim_changed",
+                     replay->raftsim_changed || blames_mend);
     json_put_if_true(json, "binary_changed", replay->binary_changed);
     json_put_if_true(json, "check_off", replay->is_check_off);
     json_put_if_nonzero(json, "guilty_step", replay->root_cause.step);

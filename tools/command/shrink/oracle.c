@@ -19,8 +19,8 @@
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/post_mortem.h"
 #include "tools/command/failure/regression.h"
-#include "tools/command/failure/replay.h"
 #include "tools/command/failure/root_cause.h"
+#include "tools/command/failure/saved_message.h"
 #include "tools/command/guard/leaks.h"
 #include "tools/command/process/child.h"
 #include "tools/command/process/crash_record.h"
@@ -163,7 +163,8 @@ static int run_first(struct child_work *self)
     const struct sim_node_type *type = first->runner.simulation.node_type;
     first->is_renamed =
         first->saved != nullptr &&
-        replay_is_renamed(first->saved, type, &outcome.result, &first->failure);
+        saved_message_is_failure(first->saved, type, &outcome.result,
+                                 &first->failure);
     first->is_refused = program_report_refusal(type);
     program_end_idle_processes();
     return 0;
@@ -212,14 +213,10 @@ struct failure oracle_update_failure(struct oracle *oracle,
                                      const struct artifact *saved)
 {
     struct first run = {.scenario = saved->scenario, .saved = saved};
-    bool may_be_renamed =
-        saved->failure.is_crash ||
-        (saved->failure.type == FAILURE_CONTRACT &&
-         artifact_has_other_machine(saved, oracle->node_type));
-    return may_be_renamed && make_first_run(oracle, saved->seed, &run) &&
-                   run.is_renamed
-               ? run.failure
-               : saved->failure;
+    bool is_renamed = saved_message_matters(saved, oracle->node_type) &&
+                      make_first_run(oracle, saved->seed, &run) &&
+                      run.is_renamed;
+    return is_renamed ? run.failure : saved->failure;
 }
 
 /* --- in a worker ---------------------------------------------------------- */

@@ -80,7 +80,7 @@ bool oracle_find_failure(struct oracle *oracle,
                          struct failure *failure);
 
 /* Returns a saved failure as the present build has it. If its check may have
- * changed, as replay_is_renamed() describes, that takes a run. */
+ * changed, as saved_message.h describes, that takes a run. */
 struct failure oracle_update_failure(struct oracle *oracle,
                                      const struct artifact *saved);
 

@@ -182,8 +182,6 @@ static void search_and_count(const struct replayer *replaying, const char *path,
             replay->end = REPLAY_INTERRUPTED;
         }
     }
-    replay_consider_mends(artifact, replaying->runner.simulation.node_type,
-                          replay);
     replay->is_strict = replaying->is_strict;
     if (!program_is_refused(replaying->runner.simulation.node_type)) {
         replaying->counts[replay_state(replay)]++;
