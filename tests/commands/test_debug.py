@@ -281,6 +281,7 @@ class Gdb(Folder):
         step = (report["first_breach"] or report["violation"])["step"]
         gdb = self.debug()
         self.assertIn(f"Running to step {step}.", gdb.output)
+        self.assertNotIn("starts at address", gdb.output)
         self.assertRegex(gdb.type("info symbol $pc"), r"\n(raft_)?step")
         self.assertIn("steps, as recorded:", gdb.type("continue"))
 

@@ -122,9 +122,11 @@ static bool write_script(const struct gdb_stop *stop, FILE *file)
         fputs("  commands\n"
               "    silent\n"
               "    set $_ = 0\n"
-              "    info line *$pc\n"
+              "    pipe info line *$pc | cat >/dev/null\n"
               "    if $_\n"
               "      step\n"
+              "    else\n"
+              "      frame\n"
               "    end\n"
               "  end\n",
               file);
