@@ -131,7 +131,7 @@ A node without a kit keeps its exit code.
   one-1.json
   $ raftsim sweep one.json --seeds 1..1 -j 1 --node ./picky --corpus f --json r.json --junit r.xml 2>/dev/null |
   >   pick -i 'corpus|fixed|replay'
-  corpus, one-1.json: outdated: it no longer repeats because raftsim has changed, and 'raftsim replay' searches for it; it was: node 1: the program crashed: KeyError
+  corpus, one-1.json: outdated: it no longer repeats, perhaps because raftsim has changed, and 'raftsim replay' searches for it; it was: node 1: the program crashed: KeyError
   corpus: 1 kept failure replayed: 1 outdated; 1 of them fails
   to replay the first that fails: raftsim replay f/one-1.json
   FAILED: a failure of the corpus is not fixed (--node ./picky)

@@ -104,7 +104,7 @@ Test(replay_state, a_suspect_run_leaves_only_the_rate_as_evidence)
     cr_expect_eq(replay_decide(&facts), REPLAY_STATE_BREAKS_RULE);
 }
 
-Test(replay_state, a_mend_outdates_a_diverged_run_that_has_no_evidence)
+Test(replay_state, a_mend_outdates_another_run_that_has_no_evidence)
 {
     const struct replay_facts open = {.end = REPLAY_PASSED,
                                       .has_recording = true,
@@ -120,6 +120,9 @@ Test(replay_state, a_mend_outdates_a_diverged_run_that_has_no_evidence)
     cr_expect_eq(replay_decide(&facts), REPLAY_STATE_FIXED);
     facts.breaks_rule = true;
     cr_expect_eq(replay_decide(&facts), REPLAY_STATE_BREAKS_RULE);
+    facts.breaks_rule = false;
+    facts.has_recording = false;
+    cr_expect_eq(replay_decide(&facts), REPLAY_STATE_OUTDATED);
     facts = open;
     facts.guilty_step = 8;
     cr_expect_eq(replay_decide(&facts), REPLAY_STATE_OUTDATED);

@@ -87,7 +87,7 @@ uint64_t replay_diverged_at(const struct replay *replay);
 enum replay_state replay_state(const struct replay *replay);
 
 /* Returns whether the state is REPLAY_STATE_OUTDATED only because a mend of
- * raftsim may have made the run leave its recording. */
+ * raftsim may have changed the run. */
 bool replay_blames_mend(const struct replay *replay);
 
 /* Returns whether the failure is a stall without a guilty step. If its run

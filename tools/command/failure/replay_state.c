@@ -4,18 +4,23 @@
 #include <stdio.h>
 #include <string.h>
 
+static bool made_all_steps(const struct replay_facts *facts)
+{
+    return facts->has_recording && facts->diverged_at == 0;
+}
+
 static bool made_guilty_step(const struct replay_facts *facts)
 {
     return facts->guilty_step != 0 && facts->guilty_step < facts->diverged_at;
 }
 
-/* Returns `state`, unless a mend may be all that has made the run diverge. It
- * is not, if the guilty step had its saved input and now keeps the rule. */
+/* Returns `state`, unless a mend may be all that has changed the run. It is
+ * not, if the guilty step had its saved input and now keeps the rule. */
 static enum replay_state unless_mended(enum replay_state state,
                                        const struct replay_facts *facts)
 {
     bool node_has_changed = made_guilty_step(facts) && !facts->is_guilty_again;
-    return facts->may_be_mended && facts->diverged_at != 0 && !node_has_changed
+    return facts->may_be_mended && !made_all_steps(facts) && !node_has_changed
                ? REPLAY_STATE_OUTDATED
                : state;
 }
@@ -42,16 +47,17 @@ enum replay_state replay_decide(const struct replay_facts *facts)
     if (facts->is_check_off) {
         return REPLAY_STATE_CHECK_OFF;
     }
-    bool made_all_steps = facts->has_recording && facts->diverged_at == 0;
-    if (made_all_steps || (made_guilty_step(facts) && facts->was_searched)) {
+    if (made_all_steps(facts) ||
+        (made_guilty_step(facts) && facts->was_searched)) {
         return facts->found_other ? REPLAY_STATE_OTHER_SEEDS_FAIL
                                   : REPLAY_STATE_FIXED;
     }
     if (rate_shows_fix) {
         return REPLAY_STATE_FIXED;
     }
-    return facts->diverged_at != 0 ? unless_mended(REPLAY_STATE_DIVERGED, facts)
-                                   : REPLAY_STATE_UNRECORDED;
+    return unless_mended(facts->diverged_at != 0 ? REPLAY_STATE_DIVERGED
+                                                 : REPLAY_STATE_UNRECORDED,
+                         facts);
 }
 
 bool replay_is_undecided(enum replay_state state)

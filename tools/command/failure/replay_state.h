@@ -42,7 +42,7 @@ struct replay_facts {
  * each recorded step; it made them through `guilty_step`, and there was a
  * search; or `is_rate_gone`. The states between FIXED and INTERRUPTED are
  * undecided: the replay did not fail, but the defect may still be there. Such a
- * failure is outdated if a mend may be the only reason for its divergence. */
+ * failure is outdated if a mend may be all that has changed its run. */
 enum replay_state {
     REPLAY_STATE_STILL_FAILING,
     REPLAY_STATE_FAILS_OTHERWISE, /* The replay failed another check. */

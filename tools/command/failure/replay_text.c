@@ -184,8 +184,8 @@ static void add_change_of_raftsim(struct sim_text *text,
                      "changed: the file is from a release that simulated "
                      "another machine.");
     } else if (replay_blames_mend(replay)) {
-        sim_text_put(text, " The file is from an earlier release, and a mend "
-                           "of raftsim may be the only reason for that.");
+        sim_text_put(text, " The file is from an earlier release, so a mend "
+                           "of raftsim may have changed the run.");
     } else if (replay->end == REPLAY_OUTDATED) {
         sim_text_put(text, " The error still happens, but is only a remark.");
     }
@@ -213,7 +213,8 @@ static void print_evidence(const struct artifact *artifact,
                             "'raftsim test' shows where.");
     } else if (replay_rests_on_rate(replay)) {
         add_rate(&text, artifact, replay);
-    } else if (replay_state(replay) == REPLAY_STATE_BREAKS_RULE) {
+    } else if (replay_state(replay) == REPLAY_STATE_BREAKS_RULE ||
+               (replay_blames_mend(replay) && replay->violation_step > 0)) {
         sim_text_put(&text, " So the defect may only have moved. 'raftsim "
                             "test' shows where the rule is broken.");
     } else if (replay_state(replay) == REPLAY_STATE_OTHER_SEEDS_FAIL) {

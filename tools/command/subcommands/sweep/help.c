@@ -40,9 +40,9 @@ static const struct help_line corpus[] = {
     {"undecided", "It does not fail, but the file has no steps to compare the "
                   "run with, as after the death of a worker; or it still "
                   "breaks the rule that led to the failure."},
-    {"outdated", "It no longer repeats because raftsim has changed, which says "
-                 "nothing about the defect. It counts as failing until you "
-                 "remove it; 'raftsim replay' searches for the same failure."},
+    {"outdated", "It no longer repeats, perhaps only because raftsim has "
+                 "changed. It counts as failing until you remove it; 'raftsim "
+                 "replay' searches for the same failure."},
     {NULL,
      "A failure in the corpus that still fails counts like any other. A fixed "
      "one stays in DIR and is replayed the next time, until you remove it. The "

@@ -71,7 +71,7 @@ char *sweep_kept_text(const struct sweep_kept *kept)
         break;
     case REPLAY_STATE_OUTDATED:
         sim_text_put(&text,
-                     "outdated: it no longer repeats because raftsim "
+                     "outdated: it no longer repeats, perhaps because raftsim "
                      "has changed, and 'raftsim replay' searches for it");
         break;
     case REPLAY_STATE_DIVERGED:
