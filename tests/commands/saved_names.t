@@ -62,6 +62,7 @@ A shrunk scenario stays after its saved failure has been removed.
 
 So do two in one function.
 
+  $ export ASAN_OPTIONS=${ASAN_OPTIONS-}:handle_segv=0
   $ for line in 'raft->role = CANDIDATE' 'count_vote(raft, raft->config.me)'; do
   >   build . "s/^    $line;/& *(volatile int *)0 = 0;/"; raftsim sweep s.json --seeds 1..1 -j 1 --node ./my.so &>out; files
   > done
