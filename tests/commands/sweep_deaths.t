@@ -31,8 +31,8 @@ A sweep whose workers die: each takes one seed with it, and the sweep says how.
   $ how 'echo too much >&2; die KILL'
   good.json, seed 30: killed by SIGKILL: too much
   [3]
-  $ worker 30 'exec sleep 1000'
-  $ sweep good.json --seeds 30..30 --command ./worker --max-wall-time 300ms | pick 'seed 30:'
+  $ program w 'exec sleep 1000'
+  $ sweep good.json --seeds 30..30 --command ./w --max-wall-time 300ms | pick 'seed 30:'
   good.json, seed 30: no sign of life for 0.300 s
   [3]
   $ how 'echo garbage'
@@ -138,7 +138,8 @@ These run batch after batch. Whatever kills one, the node did not.
   "scenario":"good.json" "seed":"5"
   "scenario":"some.json" "seed":"1"
   $ raftsim sweep good.json --seeds 1..99999999 -j 1 --json r &>out &
-  $ killed() { worker=$(cat /proc/$!/task/$!/children); has_worked $worker && kill -KILL $worker; }
+  $ has_reported() { ! grep -qs '^wchar: 0' /proc/$1/io; }
+  $ killed() { worker=$(cat /proc/$!/task/$!/children); has_worked $worker && has_reported $worker && kill -KILL $worker; }
   $ await killed; await test ! -e /proc/${worker% }; await killed; interrupt TERM
   [130]
   $ members failed <r | uniq; pick -o '"done":[^]]*\]\]' <r
