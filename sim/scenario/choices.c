@@ -3,7 +3,7 @@
 #include <stdint.h>
 #include <stdlib.h>
 
-#include "sim/random/prng.h"
+#include "sim/engine/random/prng.h"
 #include "sim/scenario/reader.h"
 
 struct sim_prng scenario__stream(const struct scenario_reader *reader,

@@ -14,9 +14,9 @@
 
 #include "sim/base/problems.h"
 #include "sim/base/remarks.h"
-#include "sim/check/checker.h"
+#include "sim/checks/safety/checker.h"
+#include "sim/engine/random/distribution.h"
 #include "sim/node.h"
-#include "sim/random/distribution.h"
 #include "sim/scenario/actions.h"
 #include "sim/scenario/scenario.h" /* IWYU pragma: export */
 
@@ -193,7 +193,7 @@ struct sim_disk_of_node {
     enum sim_unfinished unfinished_writes;
 };
 
-/* /host, as it is for one node: see sim/world/host.h. */
+/* /host, as it is for one node: see sim/engine/world/host.h. */
 struct sim_host_settings {
     struct sim_distribution timer, written, send, apply;
 };
@@ -263,7 +263,7 @@ struct sim_workload {
 };
 
 /* These shares of /workload are for a node's own service: see
- * sim/clients/lasting.c. */
+ * sim/engine/clients/lasting.c. */
 struct sim_lasting {
     uint32_t once_ppm, appends_ppm, deletes_ppm;
     bool has_appends, has_deletes; /* The file gives that share. */
@@ -338,20 +338,21 @@ struct sim_expect {
     bool violation;   /* "violation": a property's name, or "none" */
     bool keeps_rules; /* "keeps_rules": no step may break a rule of the paper or
                          the dissertation, but for those about availability
-                         (sim/rules/rules.h) */
-    bool keeps_promises; /* "keeps_promises": see sim/liveness/audit.h and
-                            sim/check/settings.h */
-    bool despite_faults; /* "despite_faults": see sim/liveness/majority.h. */
+                         (sim/checks/rules/rules.h) */
+    bool keeps_promises; /* "keeps_promises": see sim/checks/liveness/audit.h
+                            and sim/checks/safety/settings.h */
+    bool despite_faults; /* "despite_faults": see
+                            sim/checks/liveness/majority.h. */
     enum sim_property property;
     uint64_t progress_within_us; /* "never": SIM_UNLIMITED: progress is not
                                     checked; the run ends with its duration */
     struct sim_expect_window whole;
     struct sim_expect_window *during;
     uint32_t n_during;
-    bool no_leaks;         /* "no_leaks": see sim/liveness/leaks.h. */
-    bool settles;          /* "settles": see sim/liveness/rest.h. */
-    bool loses_no_request; /* see sim/liveness/losses.h. */
-    /* see sim/liveness/approach.h. */
+    bool no_leaks;         /* "no_leaks": see sim/checks/liveness/leaks.h. */
+    bool settles;          /* "settles": see sim/checks/liveness/rest.h. */
+    bool loses_no_request; /* see sim/checks/liveness/losses.h. */
+    /* see sim/checks/liveness/approach.h. */
     bool waits_for_followers;
 };
 
@@ -419,7 +420,7 @@ struct sim_scenario {
     bool preempts;            /* /host/preempts */
     struct sim_lasting lasting;
     uint64_t enough_answers; /* /workload/stop_after, or 0 */
-    uint32_t continue_after; /* a set of checks (sim/check/survivable.h) */
+    uint32_t continue_after; /* a set of checks: see survivable.h */
     bool needs_timing;       /* /needs_timing is given */
     struct sim_timing timing;
     uint32_t continue_at; /* a bit for each enum sim_message_kind; 0: all */

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/base/numbers.h"
-#include "sim/check/survivable.h"
+#include "sim/checks/safety/survivable.h"
 #include "sim/scenario/reader.h"
 
 static void read_description(struct scenario_reader *reader,

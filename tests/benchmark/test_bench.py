@@ -64,7 +64,7 @@ class Callgrind(unittest.TestCase):
 
     def test_an_area_is_a_folder_of_the_tree(self):
         for name, area in (
-            (f"{SOURCE}/build/../sim/base/event_queue.c", "sim/base"),
+            (f"{SOURCE}/build/../sim/engine/queue/event_queue.c", "sim/engine/queue"),
             (f"{SOURCE}/build/../sim/a/new/module.c", "sim/a/new"),
             (f"{SOURCE}/build/../raft/log.h", "raft"),
             (f"{SOURCE}-other/raft/log.c", callgrind.LIBRARY),

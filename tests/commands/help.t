@@ -217,7 +217,7 @@ The two files that it leaves out are not scenarios.
   $ rule=$(raftsim help --table rules | pick -o '^. `[a-z_]+' | sed -n '1s/.*`//p')
   $ raftsim help "$rule" | sed -n 1p
   RULE
-  $ for check in $(pick -o '"[a-z_]+\.[a-z_0-9]+"' <../tests/../sim/check/checks.def | tr -d '"') died; do
+  $ for check in $(pick -o '"[a-z_]+\.[a-z_0-9]+"' <../tests/../sim/checks/safety/checks.def | tr -d '"') died; do
   >   raftsim help "$check" | grep -c '^\(PROPERTY\|FAILURE\)$'
   > done | uniq
   1

@@ -1,5 +1,5 @@
 State that does not heal: keys that are written once, appends and deletes. What the check makes of each answer is
-tested in tests/sim/clients/test_clients_lasting.c.
+tested in tests/sim/engine/clients/test_clients_lasting.c.
 
   $ cp ../tests/python/*_raft.py ../tests/python/compacting.py .
   $ sed '/def append/,+5d' compacting.py >plain.py

@@ -4,7 +4,7 @@ formats. Every line must be checked, counted as skipped, or refused with its num
 
     test_history_files.py RAFTSIM SOURCE
 
-tests/sim/history_formats has the unit tests of the readers.
+tests/sim/checks/history_formats has the unit tests of the readers.
 """
 
 import collections

@@ -1,4 +1,4 @@
-The exemptions of programs in whole runs (sim/node/exemptions.def), and the nearest
+The exemptions of programs in whole runs (sim/engine/node/exemptions.def), and the nearest
 defects, which still fail.
 
   $ check() { raftsim run "$1" --node ./mine.py --json "${@:2}" | grep -Eo '"(check|rule)":"[^"]*"|"verdict":"as_expected"' | sort -u; }

@@ -32,24 +32,25 @@ ALLOWED_USERS = {
 # The headers directly in sim/, which programs and adapters include, belong to
 # the module that defines their functions.
 PUBLIC = {
-    "sim/answers.h": "sim/node",
-    "sim/configuration.h": "sim/node",
-    "sim/library.h": "sim/node",
-    "sim/library_calls.h": "sim/node",
-    "sim/library_internal.h": "sim/node",
-    "sim/library_members.h": "sim/node",
-    "sim/node.h": "sim/node",
-    "sim/simulation.h": "sim/run",
+    "sim/answers.h": "sim/engine/node",
+    "sim/configuration.h": "sim/engine/node",
+    "sim/library.h": "sim/engine/node",
+    "sim/library_calls.h": "sim/engine/node",
+    "sim/library_internal.h": "sim/engine/node",
+    "sim/library_members.h": "sim/engine/node",
+    "sim/node.h": "sim/engine/node",
+    "sim/simulation.h": "sim/engine/run",
 }
 
 # Only these may read the field `program` of a node's type; the last one sets it.
-KNOW_PROGRAMS = ("sim/node/", "sim/world/programs.c", "sim/world/client_programs.c",
+KNOW_PROGRAMS = ("sim/engine/node/", "sim/engine/world/programs.c",
+                 "sim/engine/world/client_programs.c",
                  "tools/command/program/program.c")
 
 # Only these may know the term "black box": they own its released words. Other code
 # asks for the trait that it needs. The list must not grow beyond eight files.
 KNOW_BLACK_BOXES = (
-    "sim/node/traits.h",
+    "sim/engine/node/traits.h",
     "tools/command/program/keys.c",
     "tools/command/program/declare.c",
     "tools/command/report/scope.c",
@@ -71,8 +72,8 @@ KIT = "tools/nodes/native"
 
 # The kit's model of Linux must run any program. So it may include only these headers, and
 # must not have the words of KIT_LINUX_FOREIGN.
-KIT_LINUX_HEADERS = (f"{KIT}/linux/", "sim/base/", "sim/configuration.h", "sim/kernel/",
-                     "sim/random/")
+KIT_LINUX_HEADERS = (f"{KIT}/linux/", "sim/base/", "sim/configuration.h",
+                     "sim/engine/linux/", "sim/engine/random/")
 KIT_LINUX_FOREIGN = re.compile(r"\bRaft|\b(?:election|leader|client|glue)")
 
 INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*"([^"]+)"', re.MULTILINE)
@@ -177,12 +178,12 @@ def knowledge_of_kit_linux(top: Path) -> list[str]:
 
 
 def calls_of_observers(top: Path) -> list[str]:
-    """Returns a fault wherever a file of sim/world other than observers.c calls the
-    trace, the checker, coverage or the recorder."""
+    """Returns a fault wherever a file of sim/engine/world other than observers.c calls
+    the trace, the checker, coverage or the recorder."""
     call = re.compile(r"\bsim_(?:trace|checker|situations|recorder)_\w+\(")
     return [
         f"{path.relative_to(top)}: {match[0]}) belongs in observers.c"
-        for path in sorted((top / "sim/world").glob("*.c"))
+        for path in sorted((top / "sim/engine/world").glob("*.c"))
         if path.name != "observers.c"
         for match in call.finditer(path.read_text(encoding="utf-8"))
     ]
@@ -190,10 +191,10 @@ def calls_of_observers(top: Path) -> list[str]:
 
 def questions_for_programs(top: Path) -> list[str]:
     """Returns a fault wherever code tests whether a node is a program. It should test the
-    capability that it needs, in sim/node/traits.h."""
+    capability that it needs, in sim/engine/node/traits.h."""
     question = re.compile(r"\b(?:\w*type|complete)(?:->|\.)program\b|\bsim_program_of\b")
     return [
-        f"{name}: {match[0]} is private; read a field of sim/node/traits.h"
+        f"{name}: {match[0]} is private; read a field of sim/engine/node/traits.h"
         for folder in ("sim", "tools")
         for path in sorted((top / folder).rglob("*.[ch]"))
         if not (name := path.relative_to(top).as_posix()).startswith(KNOW_PROGRAMS)
@@ -205,8 +206,8 @@ def mentions_of_black_boxes(top: Path) -> list[str]:
     """Returns a fault for each source outside KNOW_BLACK_BOXES that says "black box"."""
     term = re.compile(rb"black.?box", re.IGNORECASE)
     return [
-        f'{name}: do not name a "black box"; read a field of sim/node/traits.h, and take '
-        "words for people from there"
+        f'{name}: do not name a "black box"; read a field of sim/engine/node/traits.h, '
+        "and take words for people from there"
         for folder in ("sim", "tools")
         for path in sorted((top / folder).rglob("*"))
         if path.is_file() and path.suffix not in (".md", ".pyc")
@@ -228,7 +229,7 @@ def uses_of_own_path(top: Path) -> list[str]:
 
 
 def writes_to_cluster(top: Path) -> list[str]:
-    """Returns a fault for each change of the cluster's fields outside sim/world."""
+    """Returns a fault for each change of the cluster's fields outside sim/engine/world."""
     field = r"\bcluster->(?:\w|\.|\[(?:[^][]|\[[^]]*\])*\])+"
     write = re.compile(
         rf"{field}\s*(?:(?:[-+*/%|&^]|<<|>>)?=(?!=)|\+\+|--)"
@@ -243,7 +244,8 @@ def writes_to_cluster(top: Path) -> list[str]:
         text = "" if path.parent.name == "world" else path.read_text(encoding="utf-8")
         faults += [
             f"{path.relative_to(top)}:{text.count(chr(10), 0, match.start()) + 1}: only "
-            "sim/world may change the cluster; call a function of cluster.h, or add const"
+            "sim/engine/world may change the cluster; call a function of cluster.h, or "
+            "add const"
             for match in write.finditer(text)
         ]
     return faults

@@ -9,8 +9,8 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/explain/why.h"
-#include "sim/run/simulation.h"
+#include "sim/engine/run/simulation.h"
+#include "sim/explain/why/why.h"
 #include "sim/scenario/parsed.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/program/child.h"

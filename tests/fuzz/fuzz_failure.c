@@ -4,8 +4,8 @@
 #include <stdlib.h>
 
 #include "sim/builtin/raft_node.h"
-#include "sim/random/recording.h"
-#include "sim/run/simulation.h"
+#include "sim/engine/random/recording.h"
+#include "sim/engine/run/simulation.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/replay.h"
 

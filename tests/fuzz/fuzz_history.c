@@ -7,7 +7,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/utf8.h"
-#include "sim/history_formats/operations.h"
+#include "sim/checks/history_formats/operations.h"
 #include "tools/command/history/verdict.h"
 
 /* The limit on the checker's search steps. It is enough for most inputs to get

@@ -15,7 +15,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/builtin/raft_node.h"
-#include "sim/run/simulation.h"
+#include "sim/engine/run/simulation.h"
 
 #define PATH_SIZE 512
 

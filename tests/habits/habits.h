@@ -8,8 +8,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "sim/engine/random/prng.h"
 #include "sim/node.h"
-#include "sim/random/prng.h"
 
 enum habit {
     HABIT_EXTRA,

@@ -76,7 +76,7 @@ subprocess.run(f"{program} {command}", shell=True, cwd=folder, check=True)
 END
 }
 
-compile within sim/base/event_queue.c
+compile within sim/engine/queue/event_queue.c
 nm "$scratch/within/one.o" | grep -q __assert_fail ||
     fail "CFLAGS=-DNDEBUG turns the assertions off"
 
@@ -84,8 +84,8 @@ nm "$scratch/within/one.o" | grep -q __assert_fail ||
 if command -v ccache >/dev/null; then
     (
         export CCACHE_DIR="$scratch/ccache" CCACHE_DEPEND=1
-        compile within sim/base/event_queue.c ccache
-        compile within sim/base/event_queue.c ccache
+        compile within sim/engine/queue/event_queue.c ccache
+        compile within sim/engine/queue/event_queue.c ccache
         ccache --print-stats | grep -q '^direct_cache_hit.1$'
     ) || fail "ccache does not know a source that it has just compiled"
 fi
@@ -119,7 +119,7 @@ grep -q 'Adapter for libraft *: no: libraft is missing; install 0\.15 or 0\.22 (
 [ "$(targets plain 'shared library')" = 0 ] ||
     fail "default_library=static has shared libraries"
 if grep -q 'C compiler.*(gcc' "$scratch/plain/log"; then
-    case $(flags plain sim/check/checker.c) in
+    case $(flags plain sim/checks/safety/checker.c) in
     *-O2*-O3*-flto*) ;;
     *) fail "buildtype=plain does not optimize the hot code" ;;
     esac

@@ -7,7 +7,7 @@ It prints one line of JSON: the first property that the run broke and the step,
 or null. It is naive where the simulator is clever: each node's log is a whole
 list, in memory and on disk, nothing is ever dropped, and whole lists are compared
 with each other. What the properties say is in tools/manual/checks.md; what the
-records are, in sim/trace/RECORDS.md.
+records are, in sim/explain/trace/RECORDS.md.
 
 A trace does not show whether clients are served while a part of the cluster is broken
 or after the end of the run, nor what a disk lost after it had reported it as durable,

@@ -1,5 +1,5 @@
 """The replicated map, once more: what the entries of a log make of it, and what
-an image of it says. Written from sim/trace/RECORDS.md; it shares nothing with the
+an image of it says. Written from sim/explain/trace/RECORDS.md; it shares nothing with the
 simulator's own.
 """
 

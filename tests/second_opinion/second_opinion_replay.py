@@ -1,7 +1,7 @@
 """Follows a trace in JSON Lines, for the state of its nodes at any step.
 
 It judges nothing, so it also follows a Raft that is broken. The records are described in
-sim/trace/RECORDS.md.
+sim/explain/trace/RECORDS.md.
 """
 
 import copy

@@ -12,7 +12,7 @@ would check beyond, that the specification's invariants hold in these states, is
 not repeated.
 
 The scenarios run with one fixed delay on all links, because most traces on
-links that reorder end before anything goes wrong (sim/trace/etcd.h), and with
+links that reorder end before anything goes wrong (sim/explain/trace/etcd.h), and with
 fewer requests, to come to their faults, and mostly to their ends, in few steps.
 """
 

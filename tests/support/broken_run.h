@@ -2,7 +2,7 @@
 #ifndef TESTS_BROKEN_RUN_H
 #define TESTS_BROKEN_RUN_H
 
-#include "sim/run/simulation.h"
+#include "sim/engine/run/simulation.h"
 
 /* Parts of scenarios, with ' in place of ". Three nodes and nothing but the
  * script; elections are quick where it lets timers expire, and rare elsewhere.

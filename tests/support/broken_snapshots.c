@@ -48,7 +48,7 @@ BROKEN_TYPE(snapshot_is_overtaken, .outputs = write_the_one_before_last);
 
 /* --- the state of the log ------------------------------------------------- */
 
-/* A part of it that may have any value: see sim/model/kv_image.c. */
+/* A part of it that may have any value: see sim/checks/model/kv_image.c. */
 #define IMAGE_BYTE 8u
 
 static const uint8_t *another_image(struct broken_node *self,

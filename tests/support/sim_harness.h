@@ -13,10 +13,10 @@
 #define TESTS_SIM_HARNESS_H
 
 #include "sim/builtin/raft_node.h"
-#include "sim/faults/faults.h"
-#include "sim/faults/injector.h"
-#include "sim/run/simulation.h"
-#include "sim/world/cluster.h"
+#include "sim/engine/faults/faults.h"
+#include "sim/engine/faults/injector.h"
+#include "sim/engine/run/simulation.h"
+#include "sim/engine/world/cluster.h"
 
 /* Collects the text of a trace, with a NUL at its end. */
 struct harness_text {

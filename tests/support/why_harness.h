@@ -2,8 +2,8 @@
 #ifndef TESTS_WHY_HARNESS_H
 #define TESTS_WHY_HARNESS_H
 
-#include "sim/explain/why.h"
-#include "sim/run/simulation.h"
+#include "sim/engine/run/simulation.h"
+#include "sim/explain/why/why.h"
 
 struct told {
     struct sim_run_result result;

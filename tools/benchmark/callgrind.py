@@ -178,7 +178,7 @@ LIBRARY = "the C library"
 
 
 def area_of(name, source):
-    """The folder of a file of the tree `source`, such as sim/world."""
+    """The folder of a file of the tree `source`, such as sim/engine/world."""
     top = os.path.realpath(source)
     path = os.path.realpath(name)
     # The C library's own sources have relative names. The program itself may lie in

@@ -12,11 +12,11 @@
 #include <string.h>
 
 #include "sim/builtin/raft_node.h"
-#include "sim/node/node_type.h"
-#include "sim/record/recorder.h"
-#include "sim/rules/rules.h"
-#include "sim/run/records.h"
-#include "sim/run/simulation.h"
+#include "sim/checks/rules/rules.h"
+#include "sim/engine/node/node_type.h"
+#include "sim/engine/run/records.h"
+#include "sim/engine/run/simulation.h"
+#include "sim/explain/record/recorder.h"
 #include "sim/scenario/parsed.h"
 #include "tools/benchmark/meter.h"
 

@@ -1,5 +1,5 @@
 /* Messages for those who look on. */
-#include "sim/node/describe.h"
+#include "sim/engine/node/describe.h"
 #include "tools/nodes/libraft.h"
 
 static void classify_append(struct reader *reader, struct sim_message *message)

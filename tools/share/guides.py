@@ -20,11 +20,11 @@ LINK = re.compile(r"\[(?P<text>[^\[\]]*)\]\((?P<path>[^)#:\s]+)(?:#[^)\s]*)?\)")
 
 USER_PAGES = ("README.md", "tools/manual/*.md", "scenarios/**/*.md", "tools/ci/**/*.md",
               "tools/nodes/servers/**/*.md", "tools/nodes/etcd/README.md",
-              "sim/trace/RECORDS.md")
+              "sim/explain/trace/RECORDS.md")
 
 OTHER_FILES = (
     # tools/nodes/build-adapter needs these, each at its place in the tree.
-    "sim/answers.h", "sim/configuration.h", "sim/node.h", "sim/node/describe.h",
+    "sim/answers.h", "sim/configuration.h", "sim/node.h", "sim/engine/node/describe.h",
     "tools/nodes/build-adapter", "tools/nodes/libraft*.[ch]", "tools/nodes/etcd/*.[ch]",
     "tools/nodes/etcd/build-library", "tools/nodes/etcd/library/*.go",
     # Users run or copy these.

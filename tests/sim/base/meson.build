@@ -2,7 +2,6 @@ units += {'sim_base': files(
   'test_grid.c',
   'test_bisect.c',
   'test_columns.c',
-  'test_event_queue.c',
   'test_intern.c',
   'test_json_pretty.c',
   'test_json_read.c',

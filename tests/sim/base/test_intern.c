@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "sim/random/prng.h"
+#include "sim/engine/random/prng.h"
 
 static uint64_t add(struct sim_intern *intern, const char *text)
 {

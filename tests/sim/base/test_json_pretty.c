@@ -7,7 +7,7 @@
 
 #include "sim/base/json_pretty.h"
 #include "sim/base/memory.h"
-#include "sim/random/prng.h"
+#include "sim/engine/random/prng.h"
 #include "tests/support/sim_harness.h"
 
 /* --- helpers -------------------------------------------------------------- */

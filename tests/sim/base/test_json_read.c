@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "sim/random/prng.h"
+#include "sim/engine/random/prng.h"
 #include "sim/scenario/parsed.h"
 
 struct buffer {

@@ -2,7 +2,7 @@
  *
  * tests/docs/check_schema.py holds the JSON Schema to the same files. */
 #include "sim/base/memory.h"
-#include "sim/random/prng.h"
+#include "sim/engine/random/prng.h"
 #include "sim/scenario/parsed.h"
 
 #include <criterion/criterion.h>

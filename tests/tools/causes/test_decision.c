@@ -8,9 +8,9 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "sim/check/checker.h"
-#include "sim/check/checks.h"
-#include "sim/random/prng.h"
+#include "sim/checks/safety/checker.h"
+#include "sim/checks/safety/checks.h"
+#include "sim/engine/random/prng.h"
 #include "tests/support/effort.h"
 #include "tools/command/causes/baseline.h"
 #include "tools/command/causes/decision.h"

@@ -5,8 +5,8 @@
 #include <stdio.h>
 
 #include "sim/base/memory.h"
-#include "sim/check/checker.h"
-#include "sim/check/checks.h"
+#include "sim/checks/safety/checker.h"
+#include "sim/checks/safety/checks.h"
 #include "tools/command/causes/findings.h"
 #include "tools/command/failure/failed_run.h"
 #include "tools/command/failure/failure.h"

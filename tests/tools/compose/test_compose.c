@@ -7,8 +7,8 @@
 
 #include "sim/base/text.h"
 #include "sim/builtin/raft_node.h"
-#include "sim/faults/asks.h"
-#include "sim/run/simulation.h"
+#include "sim/engine/faults/asks.h"
+#include "sim/engine/run/simulation.h"
 #include "sim/scenario/parsed.h"
 #include "sim/scenario/spellings.h"
 #include "tests/support/effort.h"

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "sim/base/hash.h"
-#include "sim/faults/asks.h"
+#include "sim/engine/faults/asks.h"
 #include "sim/scenario/parsed.h"
 #include "sim/scenario/spellings.h"
 #include "tests/support/effort.h"

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "sim/base/hash.h"
-#include "sim/faults/asks.h"
+#include "sim/engine/faults/asks.h"
 #include "tools/command/compose/compose.h"
 #include "tools/command/compose/covering.h"
 

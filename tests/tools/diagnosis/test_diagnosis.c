@@ -9,7 +9,7 @@
 
 #include "sim/base/json_write.h"
 #include "sim/base/text.h"
-#include "sim/explain/blame.h"
+#include "sim/explain/why/blame.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/diagnosis/internal.h"

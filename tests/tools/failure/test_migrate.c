@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/base/text.h"
-#include "sim/check/checks.h"
+#include "sim/checks/safety/checks.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/failure/migrate.h"

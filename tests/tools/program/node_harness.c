@@ -7,7 +7,7 @@
 #include "sim/answers.h"
 #include "sim/base/json_write.h"
 #include "sim/base/text.h"
-#include "sim/model/kv.h"
+#include "sim/checks/model/kv.h"
 #include "tools/command/cli/strvec.h"
 
 static char *with_double_quotes(char *text)

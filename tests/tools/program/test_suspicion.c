@@ -4,7 +4,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "sim/kernel/kernel.h"
+#include "sim/engine/linux/kernel.h"
 #include "tests/tools/program/node_harness.h"
 #include "tools/command/program/suspicion.h"
 

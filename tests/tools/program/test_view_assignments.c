@@ -7,7 +7,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "sim/random/prng.h"
+#include "sim/engine/random/prng.h"
 #include "tests/support/effort.h"
 #include "tests/tools/program/view_harness.h"
 

@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "sim/base/text.h"
-#include "sim/random/prng.h"
-#include "sim/run/simulation.h"
+#include "sim/engine/random/prng.h"
+#include "sim/engine/run/simulation.h"
 #include "sim/scenario/keys.h"
 #include "sim/scenario/parsed.h"
 #include "sim/scenario/units.h"

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/run/simulation.h"
+#include "sim/engine/run/simulation.h"
 #include "sim/scenario/expand.h"
 #include "sim/scenario/parsed.h"
 #include "sim/simulation.h"

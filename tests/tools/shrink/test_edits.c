@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/random/prng.h"
+#include "sim/engine/random/prng.h"
 #include "sim/scenario/expand.h"
 #include "tests/support/effort.h"
 #include "tests/support/phrases.h"

@@ -4,7 +4,7 @@
 #include <criterion/criterion.h>
 
 #include "sim/builtin/raft_node.h"
-#include "sim/random/prng.h"
+#include "sim/engine/random/prng.h"
 #include "tests/support/broken_node.h"
 #include "tests/support/effort.h"
 #include "tests/tools/shrink/shrink_harness.h"

@@ -3,7 +3,7 @@
 #include <stdint.h>
 #include <stdlib.h>
 
-#include "sim/random/prng.h"
+#include "sim/engine/random/prng.h"
 #include "tests/support/effort.h"
 #include "tools/command/statistics/format.h"
 

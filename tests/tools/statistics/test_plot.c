@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/random/prng.h"
+#include "sim/engine/random/prng.h"
 #include "tests/support/effort.h"
 #include "tools/command/statistics/plot.h"
 #include "tools/command/statistics/statistics.h"

@@ -4,7 +4,7 @@
 #include <stdint.h>
 #include <stdlib.h>
 
-#include "sim/random/prng.h"
+#include "sim/engine/random/prng.h"
 #include "tools/command/statistics/statistics.h"
 
 static void add_sample(struct sample_set *samples, uint32_t run, uint64_t value,

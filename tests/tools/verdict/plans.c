@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/faults/asks.h"
+#include "sim/engine/faults/asks.h"
 #include "tools/command/cli/folder.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/jobs/shards.h"

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "sim/faults/asks.h"
+#include "sim/engine/faults/asks.h"
 #include "tests/tools/verdict/plans.h"
 #include "tools/command/causes/baseline.h"
 #include "tools/command/cli/json_tree.h"

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/check/checks.h"
+#include "sim/checks/safety/checks.h"
 #include "tools/command/causes/findings.h"
 
 static bool fails_check(const struct finding *finding, enum sim_check check)

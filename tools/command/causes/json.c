@@ -4,9 +4,9 @@
 
 #include "sim/base/json_write.h"
 #include "sim/base/memory.h"
-#include "sim/check/checks.h"
-#include "sim/check/stall_kind.h"
-#include "sim/check/survivable.h"
+#include "sim/checks/safety/checks.h"
+#include "sim/checks/safety/stall_kind.h"
+#include "sim/checks/safety/survivable.h"
 #include "tools/command/causes/findings.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/failure/failure.h"

@@ -1,5 +1,5 @@
 #include "tools/command/causes/known.h"
-#include "sim/check/checks.h"
+#include "sim/checks/safety/checks.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 
 #include "sim/base/text.h"
-#include "sim/node/traits.h"
-#include "sim/random/prng.h"
+#include "sim/engine/node/traits.h"
+#include "sim/engine/random/prng.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/compose/composer.h"
 #include "tools/command/compose/covering.h"

@@ -20,8 +20,8 @@
 
 #include <stdint.h>
 
+#include "sim/engine/run/simulation.h"
 #include "sim/node.h"
-#include "sim/run/simulation.h"
 #include "tools/command/compose/covering.h"
 
 #define COMPOSE_FAULTS 3u     /* Length of the sequence of faults. */

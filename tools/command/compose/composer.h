@@ -8,7 +8,7 @@
 #include <stdint.h>
 
 #include "sim/base/text.h"
-#include "sim/random/prng.h"
+#include "sim/engine/random/prng.h"
 #include "tools/command/compose/compose.h"
 #include "tools/command/compose/tables.h"
 

@@ -4,7 +4,7 @@
 #include <stdbool.h>
 #include <string.h>
 
-#include "sim/random/prng.h"
+#include "sim/engine/random/prng.h"
 #include "tools/command/compose/tables.h"
 
 #define NUMBER_BITS 6u /* A value's number has so many bits. */

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
-#include "sim/random/prng.h"
+#include "sim/engine/random/prng.h"
 #include "tools/command/compose/compose.h"
 #include "tools/command/compose/composer.h"
 #include "tools/command/compose/tables.h"

@@ -3,7 +3,7 @@
 #include <cjson/cJSON.h>
 
 #include "sim/base/text.h"
-#include "sim/random/prng.h"
+#include "sim/engine/random/prng.h"
 #include "tools/command/compose/compose.h"
 #include "tools/command/compose/composer.h"
 #include "tools/command/compose/covering.h"

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/base/text.h"
-#include "sim/random/prng.h"
+#include "sim/engine/random/prng.h"
 #include "tools/command/compose/compose.h"
 #include "tools/command/compose/composer.h"
 #include "tools/command/compose/data.h"

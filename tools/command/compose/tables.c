@@ -1,6 +1,6 @@
 #include "tools/command/compose/tables.h"
 
-#include "sim/faults/asks.h"
+#include "sim/engine/faults/asks.h"
 #include "tools/command/compose/compose.h"
 #include "tools/command/compose/data.h"
 

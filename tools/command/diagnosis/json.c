@@ -6,8 +6,8 @@
 
 #include "sim/base/json_write.h"
 #include "sim/configuration.h"
-#include "sim/explain/blame.h"
-#include "sim/node/set_json.h"
+#include "sim/engine/node/set_json.h"
+#include "sim/explain/why/blame.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/diagnosis/internal.h"
 

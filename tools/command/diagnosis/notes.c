@@ -2,7 +2,7 @@
  * run, so a step that does not end is not waited for again. */
 #include "tools/command/program/notes.h"
 
-#include "sim/node/traits.h"
+#include "sim/engine/node/traits.h"
 #include "tools/command/diagnosis/crash.h"
 #include "tools/command/diagnosis/internal.h"
 #include "tools/command/guard/guard.h"

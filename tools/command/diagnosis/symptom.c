@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/checks/rules/rules.h"
 #include "sim/configuration.h"
 #include "sim/node.h"
-#include "sim/rules/rules.h"
 #include "tools/command/diagnosis/internal.h"
 
 /* So many lines above a call reach the checks at the start of a handler. */

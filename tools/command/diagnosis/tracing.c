@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/explain/blame.h"
-#include "sim/random/recording.h"
-#include "sim/run/simulation.h"
+#include "sim/engine/random/recording.h"
+#include "sim/engine/run/simulation.h"
+#include "sim/explain/why/blame.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/diagnosis/internal.h"
 #include "tools/command/program/program.h"

@@ -6,9 +6,9 @@
 
 #include "sim/base/json.h"
 #include "sim/base/memory.h"
-#include "sim/node/traits.h"
-#include "sim/random/recording.h"
-#include "sim/run/recording_json.h"
+#include "sim/engine/node/traits.h"
+#include "sim/engine/random/recording.h"
+#include "sim/engine/run/recording_json.h"
 #include "sim/scenario/parsed.h"
 #include "tools/command/cli/file_kind.h"
 #include "tools/command/cli/options.h"

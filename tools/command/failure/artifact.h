@@ -24,7 +24,7 @@
  *   last_steps         the last lines of the trace
  *   server_file        the text of a shipped server's file (server_copy.h)
  *   scenario           the scenario, with its random choices made
- *   decisions          the random decisions (sim/run/recording_json.h)
+ *   decisions          the random decisions (sim/engine/run/recording_json.h)
  *
  * A run that could not be repeated when it was saved, such as one whose node
  * ended the process ("what": "died"), has no decisions. It is repeated from the

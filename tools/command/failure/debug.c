@@ -6,7 +6,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "sim/explain/why.h"
+#include "sim/explain/why/why.h"
 #include "tools/command/cli/option_types.h"
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/scenario_files.h"

@@ -14,7 +14,7 @@
 #include <unistd.h>
 
 #include "sim/base/text.h"
-#include "sim/node/node_type.h"
+#include "sim/engine/node/node_type.h"
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"

@@ -8,7 +8,7 @@
 #include "sim/base/hash.h"
 #include "sim/base/json_write.h"
 #include "sim/base/memory.h"
-#include "sim/rules/rules.h"
+#include "sim/checks/rules/rules.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/failure/artifact.h"
 

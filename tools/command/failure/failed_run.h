@@ -3,7 +3,7 @@
 #ifndef TOOLS_FAILED_RUN_H
 #define TOOLS_FAILED_RUN_H
 
-#include "sim/check/stall_kind.h"
+#include "sim/checks/safety/stall_kind.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failure.h"

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "sim/base/remarks.h"
-#include "sim/check/checker.h"
+#include "sim/checks/safety/checker.h"
 #include "tools/command/program/program.h"
 #include "tools/crashes/error_line.h"
 

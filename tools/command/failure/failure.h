@@ -28,7 +28,7 @@
 #include <stdbool.h>
 
 #include "sim/base/text.h"
-#include "sim/run/simulation.h"
+#include "sim/engine/run/simulation.h"
 #include "tools/command/cli/command.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/process/child.h"

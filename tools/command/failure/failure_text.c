@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/check/checker.h"
-#include "sim/check/checks.h"
-#include "sim/expect/listing.h"
+#include "sim/checks/expect/listing.h"
+#include "sim/checks/safety/checker.h"
+#include "sim/checks/safety/checks.h"
 #include "sim/scenario/keys.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/failure.h"

@@ -5,7 +5,7 @@
 #include <stdint.h>
 
 #include "sim/base/text.h"
-#include "sim/run/simulation.h"
+#include "sim/engine/run/simulation.h"
 #include "tools/command/cli/json_tree.h"
 
 static struct sim_text add_item(struct failures *failures,

@@ -6,7 +6,7 @@
 #include "sim/base/json_write.h"
 #include "sim/base/text.h"
 #include "sim/base/utf8.h"
-#include "sim/random/recording.h"
+#include "sim/engine/random/recording.h"
 #include "tools/command/runner/runner.h"
 
 /* The text of a place has so many functions, with this between them. */

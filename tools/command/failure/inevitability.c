@@ -3,8 +3,8 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "sim/check/checker.h"
-#include "sim/random/recording.h"
+#include "sim/checks/safety/checker.h"
+#include "sim/engine/random/recording.h"
 #include "sim/simulation.h"
 #include "tools/command/failure/failure.h"
 

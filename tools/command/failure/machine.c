@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "sim/node/traits.h"
+#include "sim/engine/node/traits.h"
 #include "tools/command/load/node.h"
 
 /* The releases 1.3.0 and 1.4.0 have this label, and today's machine. But they

@@ -6,8 +6,8 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "sim/check/checks.h"
-#include "sim/check/stall_kind.h"
+#include "sim/checks/safety/checks.h"
+#include "sim/checks/safety/stall_kind.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/failure/identity.h"
 #include "tools/command/program/program.h"

@@ -6,7 +6,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "sim/run/simulation.h"
+#include "sim/engine/run/simulation.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/process/child.h"

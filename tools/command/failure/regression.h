@@ -9,7 +9,7 @@
 #define TOOLS_REGRESSION_H
 
 #include "sim/base/remarks.h"
-#include "sim/random/recording.h"
+#include "sim/engine/random/recording.h"
 #include "tools/command/failure/root_cause.h"
 #include "tools/command/runner/runner.h"
 

@@ -4,10 +4,10 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/check/checker.h"
-#include "sim/check/checks.h"
-#include "sim/node/traits.h"
-#include "sim/run/double_check.h"
+#include "sim/checks/safety/checker.h"
+#include "sim/checks/safety/checks.h"
+#include "sim/engine/node/traits.h"
+#include "sim/engine/run/double_check.h"
 #include "sim/scenario/scenario.h"
 #include "tools/command/cli/progress_bar.h"
 #include "tools/command/failure/failures.h"

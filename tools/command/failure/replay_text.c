@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "sim/run/recording_json.h"
+#include "sim/engine/run/recording_json.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/replay.h"
 

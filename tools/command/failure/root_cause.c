@@ -2,12 +2,12 @@
 
 #include <stdio.h>
 
-#include "sim/explain/why.h"
-#include "sim/node/traits.h"
-#include "sim/rules/off.h"
-#include "sim/rules/rules.h"
-#include "sim/run/records.h"
-#include "sim/stall/rejections.h"
+#include "sim/checks/rules/off.h"
+#include "sim/checks/rules/rules.h"
+#include "sim/engine/node/traits.h"
+#include "sim/engine/run/records.h"
+#include "sim/explain/stall/rejections.h"
+#include "sim/explain/why/why.h"
 #include "tools/command/runner/runner.h"
 
 /* The start of a run is busier than the rest, so it counts as this long. */

@@ -4,9 +4,9 @@
 #include <stdint.h>
 #include <stdlib.h>
 
+#include "sim/engine/node/traits.h"
+#include "sim/engine/run/simulation.h"
 #include "sim/node.h"
-#include "sim/node/traits.h"
-#include "sim/run/simulation.h"
 #include "sim/scenario/parsed.h"
 #include "tools/command/cli/command.h"
 #include "tools/command/cli/input.h"

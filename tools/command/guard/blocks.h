@@ -6,7 +6,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "sim/world/monitor.h"
+#include "sim/engine/world/monitor.h"
 
 /* Empties the set. From now on, it gets what this thread allocates within a
  * node's call. The process has to have ASan's runtime. */

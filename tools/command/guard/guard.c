@@ -18,7 +18,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "sim/configuration.h"
-#include "sim/world/monitor.h"
+#include "sim/engine/world/monitor.h"
 #include "tools/command/cli/command.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/guard/chance.h"

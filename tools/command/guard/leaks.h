@@ -9,7 +9,7 @@
 
 #include <stdbool.h>
 
-#include "sim/run/simulation.h"
+#include "sim/engine/run/simulation.h"
 #include "tools/command/cli/strvec.h"
 
 /* Returns whether a failure with this site is a leak. */

@@ -7,7 +7,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "sim/world/monitor.h"
+#include "sim/engine/world/monitor.h"
 
 /* No node is running, so a pointer on the stack or in a register is stale. */
 #define LSAN_OPTIONS "use_stacks=0:use_registers=0"

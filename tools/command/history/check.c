@@ -2,9 +2,9 @@
 #include <stdint.h>
 #include <stdlib.h>
 
-#include "sim/history/linearizability.h"
-#include "sim/history_formats/formats.h"
-#include "sim/history_formats/notes.h"
+#include "sim/checks/history_formats/formats.h"
+#include "sim/checks/history_formats/notes.h"
+#include "sim/checks/linearizability/linearizability.h"
 #include "tools/command/history/verdict.h"
 
 /* The search's default step limit is a base plus an amount per operation. A

@@ -4,10 +4,10 @@
 #include <assert.h>
 #include <string.h>
 
-#include "sim/history/linearizability.h"
-#include "sim/history_formats/ids.h"
-#include "sim/history_formats/notes.h"
-#include "sim/history_formats/value.h"
+#include "sim/checks/history_formats/ids.h"
+#include "sim/checks/history_formats/notes.h"
+#include "sim/checks/history_formats/value.h"
+#include "sim/checks/linearizability/linearizability.h"
 #include "tools/command/history/verdict.h"
 
 #define MAX_LISTED_VALUES 4u /* Possible values that a reason lists. */

@@ -3,9 +3,9 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "sim/history_formats/data.h"
-#include "sim/history_formats/fields.h"
-#include "sim/history_formats/value.h"
+#include "sim/checks/history_formats/data.h"
+#include "sim/checks/history_formats/fields.h"
+#include "sim/checks/history_formats/value.h"
 
 /* A longer list of operations loses its middle. */
 #define SHOWN_OPERATIONS 40u

@@ -4,7 +4,7 @@
 #define TOOLS_HISTORY_VERDICT_H
 
 #include "sim/base/text.h"
-#include "sim/history_formats/operations.h"
+#include "sim/checks/history_formats/operations.h"
 
 /* The options of a check. A zeroed struct has the defaults. `listener` is told
  * of a violation at once, before the proof is built. */

@@ -4,9 +4,9 @@
 #include <stdlib.h>
 
 #include "sim/base/json_write.h"
-#include "sim/history_formats/ids.h"
-#include "sim/history_formats/value.h"
-#include "sim/trace/operations.h"
+#include "sim/checks/history_formats/ids.h"
+#include "sim/checks/history_formats/value.h"
+#include "sim/explain/trace/operations.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/history/verdict.h"
 

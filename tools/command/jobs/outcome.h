@@ -4,8 +4,8 @@
 #define TOOLS_OUTCOME_H
 
 #include "sim/base/remarks.h"
-#include "sim/run/samples.h"
-#include "sim/world/sites.h"
+#include "sim/engine/run/samples.h"
+#include "sim/engine/world/sites.h"
 #include "tools/command/failure/failed_run.h"
 #include "tools/command/failure/replay.h"
 #include "tools/command/program/cost.h"
@@ -67,7 +67,7 @@ struct outcome {
     bool was_idle;
     struct sim_struck struck; /* Masks of the faults that happened. */
     uint64_t points;        /* POINT_BIT() of each point reached, for a test. */
-    uint64_t log_relations; /* See sim/coverage/relations.h; for a test. */
+    uint64_t log_relations; /* For a test: sim/checks/coverage/relations.h. */
     uint64_t largest_batch; /* Most entries that a follower took at once. */
     struct sim_site *sites; /* With --episode-sites. Owned. */
     size_t n_sites;

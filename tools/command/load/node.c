@@ -11,7 +11,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "sim/builtin/raft_node.h"
-#include "sim/node/node_type.h"
+#include "sim/engine/node/node_type.h"
 #include "tools/command/cli/adapters.h"
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/quoting.h"

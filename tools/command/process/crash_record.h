@@ -11,7 +11,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "sim/world/monitor.h"
+#include "sim/engine/world/monitor.h"
 
 #define CRASH_MAX_FRAMES 64u
 #define CRASH_MAX_OBJECTS 12u

@@ -11,7 +11,7 @@
  *
  * Saved failures depend on both policies: a change makes their runs diverge. */
 #include "sim/base/hash.h"
-#include "sim/clients/clients.h"
+#include "sim/engine/clients/clients.h"
 #include "tools/command/program/internal.h"
 
 /* A backlog has at least this many commands. */

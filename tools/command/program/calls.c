@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "sim/base/hex.h"
-#include "sim/kernel/foresight.h"
+#include "sim/engine/linux/foresight.h"
 #include "tools/command/program/internal.h"
 
 /* A process that makes more calls than this for one input (a step) is in a

@@ -7,7 +7,7 @@
 #include <stddef.h>
 
 #include "sim/base/text.h"
-#include "sim/node/program.h"
+#include "sim/engine/node/program.h"
 #include "tools/command/process/child.h"
 #include "tools/command/program/notes.h"
 

@@ -1,12 +1,12 @@
-/* Takes the outputs of a client program (sim/world/client_programs.h), which
- * runs behind the native kit like a node, and checks the history that it
+/* Takes the outputs of a client program (sim/engine/world/client_programs.h),
+ * which runs behind the native kit like a node, and checks the history that it
  * prints. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/hex.h"
 #include "sim/base/memory.h"
-#include "sim/check/checks.h"
+#include "sim/checks/safety/checks.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/history/verdict.h"
 #include "tools/command/program/internal.h"

@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "sim/base/problems.h"
-#include "sim/faults/asks.h"
-#include "sim/node/node_type.h"
+#include "sim/engine/faults/asks.h"
+#include "sim/engine/node/node_type.h"
 #include "sim/scenario/parsed.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"

@@ -1,8 +1,8 @@
 /* Writes the simulator's inputs as lines of JSON for a program, which may list
  * its abilities in a first "declaration". */
 #include "sim/configuration.h"
-#include "sim/explain/blame.h"
-#include "sim/node/set_json.h"
+#include "sim/engine/node/set_json.h"
+#include "sim/explain/why/blame.h"
 #include "tools/command/program/internal.h"
 
 /* Writes a time as the program's clock shows it, and returns that. */

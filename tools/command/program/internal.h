@@ -11,7 +11,7 @@
 #define TOOLS_PROGRAM_INTERNAL_H
 
 #include "sim/base/memory.h"
-#include "sim/model/kv.h"
+#include "sim/checks/model/kv.h"
 #include "tools/command/program/fields.h"
 #include "tools/command/program/state.h"
 

@@ -9,9 +9,9 @@
 #include <string.h>
 
 #include "sim/base/numbers.h"
+#include "sim/checks/model/phrases.h"
 #include "sim/configuration.h"
-#include "sim/model/phrases.h"
-#include "sim/node/half.h"
+#include "sim/engine/node/half.h"
 #include "tools/command/program/internal.h"
 
 static void truncate_copy(struct program_log *log, uint64_t n_entries)

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include "sim/base/numbers.h"
-#include "sim/kernel/machine_numbers.h"
+#include "sim/engine/linux/machine_numbers.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/program/cost.h"

@@ -8,7 +8,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "sim/run/simulation.h"
+#include "sim/engine/run/simulation.h"
 #include "tools/crashes/traceback.h"
 
 #define PROGRAM_LAST_LINES 6u /* So many lines of a node are shown. */

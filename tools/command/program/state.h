@@ -11,7 +11,7 @@
 
 #include "sim/answers.h"
 #include "sim/base/json_write.h"
-#include "sim/kernel/kernel.h"
+#include "sim/engine/linux/kernel.h"
 #include "sim/scenario/actions.h"
 #include "tools/command/program/child.h"
 #include "tools/command/program/cost.h"

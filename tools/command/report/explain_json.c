@@ -1,6 +1,6 @@
 #include "tools/command/report/explain_json.h"
 
-#include "sim/check/checker.h"
+#include "sim/checks/safety/checker.h"
 #include "tools/command/report/result_json.h"
 
 static void put_text_or_null(struct sim_json_writer *json, const char *name,

@@ -3,7 +3,7 @@
 #define TOOLS_EXPLAIN_JSON_H
 
 #include "sim/base/json_write.h"
-#include "sim/explain/why.h"
+#include "sim/explain/why/why.h"
 #include "tools/command/failure/inevitability.h"
 
 /* Writes the members that 'raftsim help explain' lists into the open object.

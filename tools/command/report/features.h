@@ -7,7 +7,7 @@
 
 #include "sim/base/json_write.h"
 #include "sim/base/text.h"
-#include "sim/faults/asks.h"
+#include "sim/engine/faults/asks.h"
 #include "tools/command/runner/other_rafts.h"
 
 /* Returns the name of one bit, or NULL, as sim_feature_name() does. */

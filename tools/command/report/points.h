@@ -4,7 +4,7 @@
 
 #include <stdint.h>
 
-#include "sim/run/simulation.h"
+#include "sim/engine/run/simulation.h"
 
 enum point {
     POINT_NONE, /* Every run has reached this one. */

@@ -3,7 +3,7 @@
 #include <cjson/cJSON.h>
 #include <string.h>
 
-#include "sim/check/checks.h"
+#include "sim/checks/safety/checks.h"
 #include "tools/command/report/report.h"
 
 struct sim_phrase property_compared(uint32_t property, uint64_t count)

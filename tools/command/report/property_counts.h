@@ -10,7 +10,7 @@
 
 #include "sim/base/json_write.h"
 #include "sim/base/text.h"
-#include "sim/check/checker.h"
+#include "sim/checks/safety/checker.h"
 #include "tools/command/cli/json_tree.h"
 
 /* The column of a table that holds sim_property_heading(). */

@@ -7,8 +7,8 @@
 #include "sim/base/bisect.h"
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "sim/expect/listing.h"
-#include "sim/rules/rules.h"
+#include "sim/checks/expect/listing.h"
+#include "sim/checks/rules/rules.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/runner/other_rafts.h"
 

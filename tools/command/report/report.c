@@ -5,14 +5,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/check/checker.h"
-#include "sim/check/checks.h"
-#include "sim/coverage/relations.h"
-#include "sim/coverage/situations.h"
-#include "sim/expect/listing.h"
-#include "sim/faults/asks.h"
-#include "sim/rules/rules.h"
-#include "sim/run/simulation.h"
+#include "sim/checks/coverage/relations.h"
+#include "sim/checks/coverage/situations.h"
+#include "sim/checks/expect/listing.h"
+#include "sim/checks/rules/rules.h"
+#include "sim/checks/safety/checker.h"
+#include "sim/checks/safety/checks.h"
+#include "sim/engine/faults/asks.h"
+#include "sim/engine/run/simulation.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/cli/terminal.h"

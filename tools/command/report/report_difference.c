@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/run/double_check.h"
+#include "sim/engine/run/double_check.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/report.h"

@@ -10,9 +10,9 @@
 
 #include "sim/base/grid.h"
 #include "sim/base/text.h"
-#include "sim/check/checker.h"
-#include "sim/explain/tables.h"
-#include "sim/run/simulation.h"
+#include "sim/checks/safety/checker.h"
+#include "sim/engine/run/simulation.h"
+#include "sim/explain/why/tables.h"
 #include "tools/command/cli/command.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"

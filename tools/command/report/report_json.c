@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/clients/waits.h"
-#include "sim/coverage/situations.h"
-#include "sim/run/recording_json.h"
+#include "sim/checks/coverage/situations.h"
+#include "sim/engine/clients/waits.h"
+#include "sim/engine/run/recording_json.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/failure/failures.h"

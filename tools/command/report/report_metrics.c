@@ -2,8 +2,8 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "sim/clients/waits.h"
-#include "sim/node/traits.h"
+#include "sim/engine/clients/waits.h"
+#include "sim/engine/node/traits.h"
 #include "sim/scenario/parsed.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/failure.h"

@@ -3,10 +3,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/check/checker.h"
-#include "sim/check/checks.h"
-#include "sim/check/survivable.h"
-#include "sim/node/traits.h"
+#include "sim/checks/safety/checker.h"
+#include "sim/checks/safety/checks.h"
+#include "sim/checks/safety/survivable.h"
+#include "sim/engine/node/traits.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/report/property_counts.h"
 #include "tools/command/report/report_screen.h"

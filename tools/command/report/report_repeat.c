@@ -1,5 +1,5 @@
 /* Repeats a failed run for its report. */
-#include "sim/random/recording.h"
+#include "sim/engine/random/recording.h"
 #include "tools/command/report/report.h"
 
 void report_repeat_failure(struct report *report)

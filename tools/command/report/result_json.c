@@ -1,9 +1,9 @@
 #include "tools/command/report/result_json.h"
 
 #include "sim/base/remarks.h"
-#include "sim/check/checker.h"
-#include "sim/check/stall_kind.h"
-#include "sim/run/simulation.h"
+#include "sim/checks/safety/checker.h"
+#include "sim/checks/safety/stall_kind.h"
+#include "sim/engine/run/simulation.h"
 
 const char *result_json_verdict(const struct sim_run_result *result)
 {

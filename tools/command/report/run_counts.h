@@ -3,7 +3,7 @@
 #ifndef TOOLS_RUN_COUNTS_H
 #define TOOLS_RUN_COUNTS_H
 
-#include "sim/run/simulation.h"
+#include "sim/engine/run/simulation.h"
 #include "tools/command/cli/json_tree.h"
 
 enum {

@@ -9,7 +9,7 @@
 #include <cjson/cJSON.h>
 
 #include "sim/base/json_write.h"
-#include "sim/run/samples.h"
+#include "sim/engine/run/samples.h"
 
 /* Writes the samples as an object with the key `name`. */
 void samples_json_put(struct sim_json_writer *json, const char *name,

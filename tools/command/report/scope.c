@@ -3,9 +3,9 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "sim/node/traits.h"
-#include "sim/rules/off.h"
-#include "sim/rules/rules.h"
+#include "sim/checks/rules/off.h"
+#include "sim/checks/rules/rules.h"
+#include "sim/engine/node/traits.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/load/node.h"
 #include "tools/command/program/program.h"

@@ -9,7 +9,7 @@
 
 #include "sim/base/json_write.h"
 #include "sim/base/text.h"
-#include "sim/run/simulation.h"
+#include "sim/engine/run/simulation.h"
 
 /* A run may leave these parts of a service untested. */
 enum {

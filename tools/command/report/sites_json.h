@@ -6,7 +6,7 @@
 #include <cjson/cJSON.h>
 
 #include "sim/base/json_write.h"
-#include "sim/world/sites.h"
+#include "sim/engine/world/sites.h"
 
 /* Writes the member, unless `sites` is NULL. */
 void sites_json_put(struct sim_json_writer *json,

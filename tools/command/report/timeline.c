@@ -11,8 +11,8 @@
 #include "sim/base/table.h"
 #include "sim/base/text.h"
 #include "sim/configuration.h"
-#include "sim/trace/event.h"
-#include "sim/trace/plain.h"
+#include "sim/explain/trace/event.h"
+#include "sim/explain/trace/plain.h"
 #include "tools/command/report/timeline_requests.h"
 
 #define COLUMNS 80u

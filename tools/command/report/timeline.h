@@ -7,7 +7,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "sim/trace/listener.h"
+#include "sim/explain/trace/listener.h"
 
 struct timeline;
 

@@ -5,10 +5,10 @@
 
 #include "sim/base/text.h"
 #include "sim/base/utf8.h"
-#include "sim/clients/clients.h"
-#include "sim/clients/script.h"
-#include "sim/clients/service.h"
-#include "sim/history/linearizability.h"
+#include "sim/checks/linearizability/linearizability.h"
+#include "sim/engine/clients/clients.h"
+#include "sim/engine/clients/script.h"
+#include "sim/engine/clients/service.h"
 #include "sim/scenario/action_table.h"
 #include "tools/command/cli/terminal.h"
 

@@ -8,7 +8,7 @@
 #include <stdint.h>
 
 #include "sim/base/text.h"
-#include "sim/clients/clients.h"
+#include "sim/engine/clients/clients.h"
 #include "sim/scenario/actions.h"
 
 /* So many of the script's requests can be followed at a time. */

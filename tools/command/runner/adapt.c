@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "sim/node/traits.h"
+#include "sim/engine/node/traits.h"
 #include "sim/scenario/parsed.h"
 #include "sim/scenario/units.h"
 #include "tools/command/cli/json_tree.h"

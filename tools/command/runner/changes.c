@@ -7,7 +7,7 @@
 
 #include "sim/base/remarks.h"
 #include "sim/base/text.h"
-#include "sim/expect/listing.h"
+#include "sim/checks/expect/listing.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/runner/other_rafts.h"

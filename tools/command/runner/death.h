@@ -4,7 +4,7 @@
 #ifndef TOOLS_DEATH_H
 #define TOOLS_DEATH_H
 
-#include "sim/run/simulation.h"
+#include "sim/engine/run/simulation.h"
 
 /* The buffered end of a trace, which is not yet written to its file. */
 struct death_trace {

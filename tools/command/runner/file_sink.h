@@ -6,7 +6,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-#include "sim/run/simulation.h"
+#include "sim/engine/run/simulation.h"
 #include "tools/command/runner/death.h"
 
 /* `file` has no buffer, which would be

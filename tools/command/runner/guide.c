@@ -6,7 +6,7 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
-#include "sim/random/prng.h"
+#include "sim/engine/random/prng.h"
 #include "sim/scenario/parsed.h"
 #include "tools/command/cli/output.h"
 

@@ -1,10 +1,10 @@
 #include "tools/command/runner/lacking.h"
 
 #include "sim/base/memory.h"
-#include "sim/faults/asks.h"
-#include "sim/faults/trigger_needs.h"
-#include "sim/node/traits.h"
-#include "sim/random/distribution.h"
+#include "sim/engine/faults/asks.h"
+#include "sim/engine/faults/trigger_needs.h"
+#include "sim/engine/node/traits.h"
+#include "sim/engine/random/distribution.h"
 #include "sim/scenario/action_table.h"
 #include "sim/scenario/actions.h"
 

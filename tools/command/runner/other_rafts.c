@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/base/text.h"
-#include "sim/faults/asks.h"
+#include "sim/engine/faults/asks.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/shipped.h"

@@ -10,8 +10,8 @@
 
 #include <stddef.h>
 
-#include "sim/check/survivable.h"
-#include "sim/run/simulation.h"
+#include "sim/checks/safety/survivable.h"
+#include "sim/engine/run/simulation.h"
 #include "tools/command/cli/command.h"
 #include "tools/command/cli/option_types.h"
 #include "tools/command/runner/draws.h"

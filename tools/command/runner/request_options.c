@@ -5,11 +5,11 @@
 #include <string.h>
 
 #include "sim/base/json.h"
-#include "sim/check/checker.h"
-#include "sim/check/checks.h"
-#include "sim/check/survivable.h"
+#include "sim/checks/rules/rules.h"
+#include "sim/checks/safety/checker.h"
+#include "sim/checks/safety/checks.h"
+#include "sim/checks/safety/survivable.h"
 #include "sim/node.h"
-#include "sim/rules/rules.h"
 #include "sim/scenario/units.h"
 #include "tools/command/cli/options.h"
 #include "tools/command/load/node.h"

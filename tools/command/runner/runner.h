@@ -5,14 +5,14 @@
 #ifndef TOOLS_RUNNER_H
 #define TOOLS_RUNNER_H
 
-#include "sim/expect/listing.h"
-#include "sim/explain/blame.h"
-#include "sim/explain/tables.h"
-#include "sim/explain/why.h"
-#include "sim/run/double_check.h"
-#include "sim/run/failures.h"
-#include "sim/run/samples.h"
-#include "sim/run/simulation.h"
+#include "sim/checks/expect/listing.h"
+#include "sim/engine/run/double_check.h"
+#include "sim/engine/run/failures.h"
+#include "sim/engine/run/samples.h"
+#include "sim/engine/run/simulation.h"
+#include "sim/explain/why/blame.h"
+#include "sim/explain/why/tables.h"
+#include "sim/explain/why/why.h"
 #include "tools/command/cli/progress_bar.h"
 #include "tools/command/runner/tail.h"
 
@@ -113,9 +113,9 @@ void runner_run(const struct sim_scenario *scenario,
                 const struct runner_options *options, struct progress_bar *bar,
                 struct runner_outcome *outcome);
 
-/* Runs the scenario twice side by side (sim/run/double_check.h). The outcome is
- * the first run's. Returns true if the two differ; `difference` then says how,
- * and has to be cleared. */
+/* Runs the scenario twice side by side (sim/engine/run/double_check.h). The
+ * outcome is the first run's. Returns true if the two differ; `difference` then
+ * says how, and has to be cleared. */
 bool runner_run_twice(const struct sim_scenario *scenario,
                       const struct runner_options *options,
                       struct progress_bar *bar, struct runner_outcome *outcome,

@@ -7,7 +7,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "sim/node/traits.h"
+#include "sim/engine/node/traits.h"
 #include "sim/simulation.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/cli/strvec.h"

@@ -4,8 +4,8 @@
 #define TOOLS_TAIL_H
 
 #include "sim/base/text.h"
-#include "sim/run/simulation.h"
-#include "sim/trace/trace.h"
+#include "sim/engine/run/simulation.h"
+#include "sim/explain/trace/trace.h"
 
 #define TAIL_STEPS 32u
 

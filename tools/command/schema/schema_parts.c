@@ -6,7 +6,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/configuration.h"
-#include "sim/random/distribution.h"
+#include "sim/engine/random/distribution.h"
 
 /* Parses JSON that has ' in place of ", which keeps the texts readable. */
 static cJSON *parse(const char *json)

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/node/traits.h"
+#include "sim/engine/node/traits.h"
 #include "sim/scenario/action_table.h"
 #include "tools/command/failure/machine.h"
 #include "tools/command/guard/leaks.h"

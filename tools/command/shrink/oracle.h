@@ -8,7 +8,7 @@
 #ifndef TOOLS_SHRINK_ORACLE_H
 #define TOOLS_SHRINK_ORACLE_H
 
-#include "sim/check/stall_kind.h"
+#include "sim/checks/safety/stall_kind.h"
 #include "tools/command/failure/failure.h"
 
 struct artifact;

@@ -3,7 +3,7 @@
  * faults to a script (timed faults) that fails with any seed. */
 #include <cjson/cJSON.h>
 
-#include "sim/random/prng.h"
+#include "sim/engine/random/prng.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/process/task_pool.h"
 #include "tools/command/shrink/shrink.h"

@@ -27,8 +27,8 @@ struct script_manner {
     unsigned slow_disk;  /* but on this node (0: none), where they take long */
 };
 
-/* What a script can say of a recorded run: its "acts" (sim/random/acts.h), and
- * "rules" for all its messages. To be freed. */
+/* What a script can say of a recorded run: its "acts"
+ * (sim/engine/random/acts.h), and "rules" for all its messages. To be freed. */
 struct cJSON *script_log(const struct sim_recording *recording);
 
 /* The scenario `from` as a script of its run, which had this log and this seed,
@@ -37,7 +37,8 @@ struct cJSON *script_of(const struct cJSON *from, const struct cJSON *log,
                         uint64_t seed, uint64_t end_us,
                         const struct script_manner *manner);
 
-/* Its steps alone, for the acts of the run (sim/random/acts.h). To be freed.
+/* Its steps alone, for the acts of the run (sim/engine/random/acts.h). To be
+ * freed.
  */
 struct cJSON *script_steps_of(const struct cJSON *from,
                               const struct cJSON *acts,

@@ -5,7 +5,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
-#include "sim/random/prng.h"
+#include "sim/engine/random/prng.h"
 #include "tools/command/shrink/script.h"
 #include "tools/command/shrink/tree.h"
 

@@ -5,7 +5,7 @@
  * such as more frequent faults, and ends earlier. Variants that fail tend to
  * make the failure likelier, so each accepted one makes the next easier to
  * find. */
-#include "sim/random/prng.h"
+#include "sim/engine/random/prng.h"
 #include "tools/command/shrink/nodes.h"
 #include "tools/command/shrink/settings.h"
 #include "tools/command/shrink/times.h"

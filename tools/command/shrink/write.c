@@ -6,7 +6,7 @@
 #include <cjson/cJSON.h>
 #include <string.h>
 
-#include "sim/check/checker.h"
+#include "sim/checks/safety/checker.h"
 #include "tools/command/shrink/nodes.h"
 #include "tools/command/shrink/script.h"
 #include "tools/command/shrink/tree.h"

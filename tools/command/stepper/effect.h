@@ -6,7 +6,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "sim/explain/blame.h"
+#include "sim/explain/why/blame.h"
 #include "sim/node.h"
 
 struct effect {

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/faults/asks.h"
+#include "sim/engine/faults/asks.h"
 #include "sim/scenario/parsed.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/compose/quiet.h"

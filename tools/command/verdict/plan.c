@@ -5,7 +5,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
-#include "sim/faults/asks.h"
+#include "sim/engine/faults/asks.h"
 #include "sim/scenario/parsed.h"
 #include "tools/command/causes/baseline.h"
 #include "tools/command/cli/input.h"

@@ -1,6 +1,6 @@
 /* Measures the election timeout of a Raft that ignores the configured one, by a
  * few runs (the probe) of the scenario test/probe.json. */
-#include "sim/node/traits.h"
+#include "sim/engine/node/traits.h"
 #include "tools/command/failure/timeouts.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/adapt.h"

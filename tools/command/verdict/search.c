@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "sim/base/text.h"
-#include "sim/faults/asks.h"
-#include "sim/node/traits.h"
+#include "sim/engine/faults/asks.h"
+#include "sim/engine/node/traits.h"
 #include "tools/command/causes/file_probe.h"
 #include "tools/command/cli/progress_bar.h"
 #include "tools/command/cli/strvec.h"

@@ -14,8 +14,8 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
+#include "sim/engine/world/sites.h"
 #include "sim/node.h"
-#include "sim/world/sites.h"
 #include "tools/command/compose/compose.h"
 #include "tools/command/compose/episodes.h"
 #include "tools/command/jobs/outcome.h"

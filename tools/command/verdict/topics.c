@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "sim/faults/asks.h"
+#include "sim/engine/faults/asks.h"
 
 #define MEMBERS SIM_FEATURE_MEMBERS
 #define SERVICE .needs = SIM_FEATURE_SERVICE

@@ -7,7 +7,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "sim/check/checker.h"
+#include "sim/checks/safety/checker.h"
 #include "tools/command/cli/strvec.h"
 
 const struct test_label test_property_labels[TEST_PROPERTY_RESULTS] = {

@@ -86,7 +86,8 @@ struct test_verdict {
     uint32_t unchecked; /* Bit mask of the properties that cannot be checked. */
     /* The Raft's own timeout, if scenarios' times were scaled to it; or 0. */
     uint64_t election_timeout_us;
-    uint64_t log_relations; /* Those reached: see sim/coverage/relations.h. */
+    uint64_t
+        log_relations; /* Those reached: see sim/checks/coverage/relations.h. */
     bool cuts_commands;     /* Whether its adapter truncates large values. */
     bool limits_values;     /* Whether it declares a size limit under 40 KiB. */
     bool rules;             /* Only for reports: a broken rule fails. */

@@ -3,7 +3,7 @@
 #include <stdio.h>
 
 #include "sim/configuration.h"
-#include "sim/node/describe.h"
+#include "sim/engine/node/describe.h"
 #include "tools/nodes/etcd/node.h"
 
 /* --- protocol buffers ----------------------------------------------------- */

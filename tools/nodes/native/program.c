@@ -9,7 +9,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "sim/kernel/machine_numbers.h"
+#include "sim/engine/linux/machine_numbers.h"
 #include "tools/nodes/native/client/admin.h"
 #include "tools/nodes/native/client/clients.h"
 #include "tools/nodes/native/client/forming.h"

@@ -4,8 +4,8 @@
  * Each implementation runs in workers of its own (jobs/plan.h): one that
  * crashes or hangs takes one run. What counts as how bad, the worst last:
  *   - as expected;
- *   - it lacks something that the scenario asks for (sim/faults/asks.h), and an
- *     expectation was not met, but no property was violated;
+ *   - it lacks something that the scenario asks for (sim/engine/faults/asks.h),
+ * and an expectation was not met, but no property was violated;
  *   - an expectation was not met, and nothing that was asked for is lacking;
  *   - a property was violated;
  *   - its contract was broken;

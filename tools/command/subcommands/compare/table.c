@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "sim/base/text.h"
-#include "sim/faults/asks.h"
-#include "sim/node/traits.h"
+#include "sim/engine/faults/asks.h"
+#include "sim/engine/node/traits.h"
 #include "tools/command/cli/grid.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/terminal.h"

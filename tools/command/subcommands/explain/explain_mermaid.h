@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "sim/explain/why.h"
+#include "sim/explain/why/why.h"
 
 /* Prints `narrative`, the events that led to the failure (NULL: none), with a
  * column for each node. The Raft's name, `implementation`, is a note above

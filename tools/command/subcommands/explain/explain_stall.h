@@ -6,7 +6,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-#include "sim/explain/tables.h"
+#include "sim/explain/why/tables.h"
 #include "tools/command/diagnosis/diagnosis.h"
 
 struct explained_stall {

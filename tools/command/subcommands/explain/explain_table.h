@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "sim/explain/why.h"
+#include "sim/explain/why/why.h"
 #include "tools/command/program/notes.h"
 
 /* Prints the steps. Unless `notes` is NULL, it puts between them what nodes and

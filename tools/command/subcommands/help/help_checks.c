@@ -5,10 +5,10 @@
 #include <string.h>
 
 #include "sim/base/text.h"
-#include "sim/check/checker.h"
-#include "sim/check/checks.h"
-#include "sim/rules/off.h"
-#include "sim/rules/rules.h"
+#include "sim/checks/rules/off.h"
+#include "sim/checks/rules/rules.h"
+#include "sim/checks/safety/checker.h"
+#include "sim/checks/safety/checks.h"
 #include "tools/command/subcommands/help/pages.h"
 
 static void begin_table(const char *heading, FILE *out)

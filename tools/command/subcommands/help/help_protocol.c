@@ -117,7 +117,7 @@ static const struct help_line message_kinds[] = {
 
 static const struct help_line system_calls[] = {
 #define CALL(name, arguments, types, function, help) {name arguments, help},
-#include "sim/kernel/calls.def"
+#include "sim/engine/linux/calls.def"
 #undef CALL
     {NULL, NULL},
 };

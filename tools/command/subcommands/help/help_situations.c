@@ -1,5 +1,5 @@
 /* The help page that lists the coverage points, or "situations", of a run. */
-#include "sim/coverage/situations.h"
+#include "sim/checks/coverage/situations.h"
 #include "tools/command/cli/help.h"
 
 static const struct help_line description[] = {

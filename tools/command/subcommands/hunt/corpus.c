@@ -8,7 +8,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "sim/check/checker.h"
+#include "sim/checks/safety/checker.h"
 #include "tools/command/cli/folder.h"
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/strvec.h"

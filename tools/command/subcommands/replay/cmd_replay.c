@@ -12,7 +12,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "sim/expect/listing.h"
+#include "sim/checks/expect/listing.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/option_types.h"

@@ -4,9 +4,9 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/remarks.h"
-#include "sim/check/checker.h"
-#include "sim/expect/listing.h"
-#include "sim/run/expectations.h"
+#include "sim/checks/expect/listing.h"
+#include "sim/checks/safety/checker.h"
+#include "sim/engine/run/expectations.h"
 #include "tools/command/report/features.h"
 #include "tools/command/runner/lacking.h"
 #include "tools/command/subcommands/run/run.h"

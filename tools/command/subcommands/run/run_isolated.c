@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/run/double_check.h"
+#include "sim/engine/run/double_check.h"
 #include "sim/scenario/parsed.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/output.h"

@@ -10,7 +10,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/remarks.h"
 #include "sim/base/text.h"
-#include "sim/expect/listing.h"
+#include "sim/checks/expect/listing.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/quoting.h"

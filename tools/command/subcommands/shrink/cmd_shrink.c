@@ -11,7 +11,7 @@
 #include "sim/base/json_write.h"
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
-#include "sim/check/checker.h"
+#include "sim/checks/safety/checker.h"
 #include "sim/scenario/expand.h"
 #include "sim/scenario/parsed.h"
 #include "tools/command/cli/help.h"

@@ -5,7 +5,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "sim/check/checker.h"
+#include "sim/checks/safety/checker.h"
 #include "tools/command/causes/findings.h"
 #include "tools/command/causes/known.h"
 #include "tools/command/report/junit.h"

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "sim/base/text.h"
-#include "sim/check/checker.h"
+#include "sim/checks/safety/checker.h"
 #include "tools/command/causes/findings.h"
 #include "tools/command/causes/known.h"
 #include "tools/command/cli/embedded.h"

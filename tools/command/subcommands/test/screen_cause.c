@@ -7,7 +7,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "sim/rules/rules.h"
+#include "sim/checks/rules/rules.h"
 #include "tools/command/causes/findings.h"
 #include "tools/command/causes/known.h"
 #include "tools/command/cli/terminal.h"

@@ -4,10 +4,10 @@
 #include <stdlib.h>
 
 #include "sim/base/text.h"
-#include "sim/check/checker.h"
-#include "sim/check/checks.h"
-#include "sim/coverage/relations.h"
-#include "sim/faults/asks.h"
+#include "sim/checks/coverage/relations.h"
+#include "sim/checks/safety/checker.h"
+#include "sim/checks/safety/checks.h"
+#include "sim/engine/faults/asks.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/program/program.h"

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "sim/base/text.h"
-#include "sim/check/checker.h"
-#include "sim/check/checks.h"
+#include "sim/checks/safety/checker.h"
+#include "sim/checks/safety/checks.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/report/property_counts.h"

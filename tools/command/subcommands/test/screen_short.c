@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "sim/base/text.h"
-#include "sim/check/checker.h"
-#include "sim/check/checks.h"
+#include "sim/checks/safety/checker.h"
+#include "sim/checks/safety/checks.h"
 #include "tools/command/causes/findings.h"
 #include "tools/command/causes/known.h"
 #include "tools/command/cli/strvec.h"

@@ -5,8 +5,8 @@
 
 #include "sim/base/json_write.h"
 #include "sim/base/text.h"
-#include "sim/node/program.h"
-#include "sim/random/prng.h"
+#include "sim/engine/node/program.h"
+#include "sim/engine/random/prng.h"
 #include "tools/nodes/native/client/clients.h"
 #include "tools/nodes/native/client/patterns.h"
 #include "tools/nodes/native/common/output.h"

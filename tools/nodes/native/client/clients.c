@@ -11,7 +11,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
-#include "sim/random/prng.h"
+#include "sim/engine/random/prng.h"
 #include "tools/nodes/native/client/patterns.h"
 #include "tools/nodes/native/client/protocols.h"
 #include "tools/nodes/native/common/encodings.h"

@@ -1,5 +1,6 @@
 /* Runs one of the user's client programs in place of the server, on a machine
- * whose number is above those of the nodes (sim/kernel/machine_numbers.h). */
+ * whose number is above those of the nodes
+ * (sim/engine/linux/machine_numbers.h). */
 #ifndef NATIVE_PROGRAMS_H
 #define NATIVE_PROGRAMS_H
 

@@ -9,7 +9,7 @@
 
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
-#include "sim/kernel/machine_numbers.h"
+#include "sim/engine/linux/machine_numbers.h"
 #include "tools/crashes/marks.h"
 #include "tools/nodes/native/linux/bytes.h"
 #include "tools/nodes/native/linux/descriptors.h"

@@ -1,5 +1,6 @@
 /* Remote calls to the simulated kernel in the raftsim process, which has the
- * files and sockets (sim/kernel/calls.def), and its own descriptor numbers. */
+ * files and sockets (sim/engine/linux/calls.def), and its own descriptor
+ * numbers. */
 #ifndef NATIVE_KERNEL_H
 #define NATIVE_KERNEL_H
 

@@ -13,7 +13,7 @@
 #include <stdint.h>
 
 #include "sim/base/numbers.h"
-#include "sim/random/prng.h"
+#include "sim/engine/random/prng.h"
 
 #define NEVER UINT64_MAX /* as a deadline or duration: infinite */
 #define NS_PER_US UINT64_C(1000)

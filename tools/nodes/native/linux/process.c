@@ -11,7 +11,7 @@
 #include <sys/time.h>
 #include <sys/utsname.h>
 
-#include "sim/kernel/kernel.h"
+#include "sim/engine/linux/kernel.h"
 #include "tools/nodes/native/linux/addresses.h"
 #include "tools/nodes/native/linux/threads.h"
 

@@ -1,0 +1,3 @@
+#include "sim/engine/world/monitor.h"
+
+const struct sim_monitor *sim_monitor;

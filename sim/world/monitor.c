@@ -1,3 +1,0 @@
-#include "sim/world/monitor.h"
-
-const struct sim_monitor *sim_monitor;

@@ -1,0 +1,1 @@
+units += {'sim_queue': files('test_event_queue.c')}

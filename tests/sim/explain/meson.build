@@ -1,6 +1,0 @@
-units += {'sim_explain': files(
-  'test_blame.c',
-  'test_named.c',
-  'test_truth.c',
-  'test_why.c',
-)}

@@ -1,6 +1,0 @@
-units += {'sim_kernel': files(
-  'kernel_harness.c',
-  'test_files.c',
-  'test_names.c',
-  'test_streams.c',
-)}
