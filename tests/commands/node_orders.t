@@ -1,4 +1,4 @@
-A Raft whose steps end in the middle of a change. tests/tools/program/test_view_assignments.c generates
+A Raft whose steps end in the middle of a change. tests/tools/command/host/program/test_view_assignments.c generates
 each order without a program; here real threads make them.
 
   $ cp ../tests/python/{any_order,compacting,threaded,compacting_raft,lossy_raft,store_raft,threaded_raft}.py .

@@ -1,5 +1,5 @@
 `raftsim shrink` as a command: what comes out fails in the same way, with any seed, and is
-what a person could have written. tests/tools/shrink has the unit tests of the shrinker.
+what a person could have written. tests/tools/command/triage/shrink has the unit tests of the shrinker.
 
 In lease.json, a clock drifts by more than leases allow; seed 3 shows a stale read.
 

@@ -24,7 +24,7 @@ ALLOWED_USERS = {
     "raft": ("sim/builtin", "tools/benchmark", "tools/server"),
     "sim/builtin": (
         "tools/benchmark",
-        "tools/command/load",
+        "tools/command/host/load",
         "tools/command/view/playground",
     ),
 }
@@ -45,14 +45,14 @@ PUBLIC = {
 # Only these may read the field `program` of a node's type; the last one sets it.
 KNOW_PROGRAMS = ("sim/engine/node/", "sim/engine/world/programs.c",
                  "sim/engine/world/client_programs.c",
-                 "tools/command/program/program.c")
+                 "tools/command/host/program/program.c")
 
 # Only these may know the term "black box": they own its released words. Other code
 # asks for the trait that it needs. The list must not grow beyond eight files.
 KNOW_BLACK_BOXES = (
     "sim/engine/node/traits.h",
-    "tools/command/program/keys.c",
-    "tools/command/program/declare.c",
+    "tools/command/host/program/keys.c",
+    "tools/command/host/program/declare.c",
     "tools/command/report/scope.c",
     "tools/command/subcommands/run/help.c",
     "tools/command/subcommands/test/help.c",
@@ -62,7 +62,7 @@ KNOW_BLACK_BOXES = (
 
 # Only these may know the path of raftsim itself: to find its files, and to name it to
 # a kit's build script. A step of a run must not start another raftsim.
-KNOW_OWN_PATH = ("tools/command/cli/self.c", "tools/command/program/launch.c")
+KNOW_OWN_PATH = ("tools/command/cli/self.c", "tools/command/host/program/launch.c")
 
 # Users get a copy of these files, so they include each other without a path.
 EXAMPLE = "tools/nodes/example"

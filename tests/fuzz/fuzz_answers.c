@@ -13,10 +13,10 @@
 #include "sim/explain/why/why.h"
 #include "sim/scenario/parsed.h"
 #include "tools/command/cli/strvec.h"
-#include "tools/command/program/child.h"
-#include "tools/command/program/internal.h"
-#include "tools/command/program/lines.h"
-#include "tools/command/program/program.h"
+#include "tools/command/host/program/child.h"
+#include "tools/command/host/program/internal.h"
+#include "tools/command/host/program/lines.h"
+#include "tools/command/host/program/program.h"
 
 /* The limit on the simulator's events for each input. */
 #define EVENTS 2000u

@@ -6,8 +6,8 @@
 #include "sim/builtin/raft_node.h"
 #include "sim/engine/random/recording.h"
 #include "sim/engine/run/simulation.h"
-#include "tools/command/failure/artifact.h"
-#include "tools/command/failure/replay.h"
+#include "tools/command/triage/failure/artifact.h"
+#include "tools/command/triage/failure/replay.h"
 
 /* The limit on the simulator's events for each input. */
 #define EVENTS 500u

@@ -8,7 +8,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/utf8.h"
 #include "sim/checks/history_formats/operations.h"
-#include "tools/command/history/verdict.h"
+#include "tools/command/report/histories/verdict.h"
 
 /* The limit on the checker's search steps. It is enough for most inputs to get
  * a verdict, and keeps the fuzzer fast. */

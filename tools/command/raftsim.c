@@ -16,8 +16,8 @@
 #include "tools/command/cli/shipped.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/guard/guard.h"
-#include "tools/command/load/node.h"
+#include "tools/command/host/guard/guard.h"
+#include "tools/command/host/load/node.h"
 #include "tools/command/subcommands/help/manual.h"
 #include "tools/command/subcommands/help/pages.h"
 

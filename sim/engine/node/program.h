@@ -1,6 +1,6 @@
 /* Extends sim/node.h for programs: nodes that run as child processes. Their
- * adapter is in tools/command/program/, so this header is not installed. A node
- * "shows" what it reports in a step.
+ * adapter is in tools/command/host/program/, so this header is not installed. A
+ * node "shows" what it reports in a step.
  *
  * Such a node may
  *   - answer a PROPOSAL or a CHANGE with ACCEPTED at index 0: it has taken the

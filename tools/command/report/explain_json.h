@@ -4,7 +4,7 @@
 
 #include "sim/base/json_write.h"
 #include "sim/explain/why/why.h"
-#include "tools/command/failure/inevitability.h"
+#include "tools/command/triage/failure/inevitability.h"
 
 /* Writes the members that 'raftsim help explain' lists into the open object.
  * `path` is the scenario or saved failure, as typed. These may be NULL:

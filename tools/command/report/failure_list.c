@@ -5,8 +5,8 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/github.h"
 #include "tools/command/cli/input.h"
-#include "tools/command/failure/failure.h"
-#include "tools/command/process/child.h"
+#include "tools/command/triage/failure/failure.h"
+#include "tools/command/workers/process/child.h"
 
 static size_t size_of(size_t capacity)
 {

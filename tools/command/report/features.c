@@ -1,7 +1,7 @@
 #include "tools/command/report/features.h"
 
 #include "tools/command/cli/json_tree.h"
-#include "tools/command/runner/lacking.h"
+#include "tools/command/workers/runner/lacking.h"
 
 void bit_names_put(struct sim_json_writer *json, const char *key, uint32_t bits,
                    bit_name *name_of)

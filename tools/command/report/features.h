@@ -8,7 +8,7 @@
 #include "sim/base/json_write.h"
 #include "sim/base/text.h"
 #include "sim/engine/faults/asks.h"
-#include "tools/command/runner/other_rafts.h"
+#include "tools/command/workers/runner/other_rafts.h"
 
 /* Returns the name of one bit, or NULL, as sim_feature_name() does. */
 typedef const char *bit_name(uint32_t bit);

@@ -7,8 +7,8 @@
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/load/node.h"
-#include "tools/command/program/program.h"
+#include "tools/command/host/load/node.h"
+#include "tools/command/host/program/program.h"
 
 static size_t count_of(const struct strvec *list)
 {

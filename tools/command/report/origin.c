@@ -7,11 +7,11 @@
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/failure/artifact.h"
-#include "tools/command/failure/machine.h"
-#include "tools/command/load/node.h"
-#include "tools/command/program/program.h"
+#include "tools/command/host/load/node.h"
+#include "tools/command/host/program/program.h"
 #include "tools/command/report/implementation.h"
+#include "tools/command/triage/failure/artifact.h"
+#include "tools/command/triage/failure/machine.h"
 
 /* Returns the note, and frees `fact` and `command`. */
 static char *join(char *fact, const char *purpose, char *command)

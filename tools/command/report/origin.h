@@ -12,8 +12,8 @@
 
 #include <stdio.h>
 
-#include "tools/command/failure/subject.h"
-#include "tools/command/runner/request.h"
+#include "tools/command/triage/failure/subject.h"
+#include "tools/command/workers/runner/request.h"
 
 /* Returns the note for a scenario that another raftsim shrank, or that runs
  * with the built-in Raft although it was shrunk with another Raft. */

@@ -10,7 +10,7 @@
 #include "sim/checks/expect/listing.h"
 #include "sim/checks/rules/rules.h"
 #include "tools/command/cli/strvec.h"
-#include "tools/command/runner/other_rafts.h"
+#include "tools/command/workers/runner/other_rafts.h"
 
 bool remark_kind_of(const char *name, enum sim_remark_kind *kind)
 {

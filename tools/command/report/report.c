@@ -16,15 +16,15 @@
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/failure/failure.h"
-#include "tools/command/failure/failures.h"
-#include "tools/command/failure/replay.h"
-#include "tools/command/guard/guard.h"
-#include "tools/command/program/program.h"
+#include "tools/command/host/guard/guard.h"
+#include "tools/command/host/program/program.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/remark_counts.h"
 #include "tools/command/report/report_screen.h"
+#include "tools/command/triage/failure/failure.h"
+#include "tools/command/triage/failure/failures.h"
+#include "tools/command/triage/failure/replay.h"
 
 /* Returns whether the failure that stands for the run is waived or expected. */
 static bool is_excused(const struct report *report)

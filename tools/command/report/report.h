@@ -5,10 +5,10 @@
 
 #include "sim/base/text.h"
 #include "tools/command/cli/command.h"
-#include "tools/command/diagnosis/diagnosis.h"
-#include "tools/command/program/cost.h"
-#include "tools/command/runner/other_rafts.h"
-#include "tools/command/runner/runner.h"
+#include "tools/command/host/program/cost.h"
+#include "tools/command/triage/diagnosis/diagnosis.h"
+#include "tools/command/workers/runner/other_rafts.h"
+#include "tools/command/workers/runner/runner.h"
 
 struct failure;
 struct failures;

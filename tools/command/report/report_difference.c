@@ -7,7 +7,7 @@
 
 #include "sim/engine/run/double_check.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/program/program.h"
+#include "tools/command/host/program/program.h"
 #include "tools/command/report/report.h"
 
 static void add_first_difference(struct sim_text *text,

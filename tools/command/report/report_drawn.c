@@ -9,7 +9,7 @@
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/report/report.h"
-#include "tools/command/runner/settings.h"
+#include "tools/command/workers/runner/settings.h"
 
 /* If nemeses (random faults) drew more values, a summary only counts them. */
 #define MAX_NEMESIS_VALUES 6u

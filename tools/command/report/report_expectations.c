@@ -25,7 +25,7 @@
 #include "tools/command/report/report.h"
 #include "tools/command/report/report_screen.h"
 #include "tools/command/report/wording.h"
-#include "tools/command/runner/source.h"
+#include "tools/command/workers/runner/source.h"
 
 #define INDENT 2u
 #define NOTE_INDENT 6u

@@ -15,11 +15,11 @@
 #include "sim/explain/why/tables.h"
 #include "tools/command/cli/command.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/diagnosis/diagnosis.h"
-#include "tools/command/guard/guard.h"
+#include "tools/command/host/guard/guard.h"
 #include "tools/command/report/report.h"
 #include "tools/command/report/report_screen.h"
 #include "tools/command/report/wording.h"
+#include "tools/command/triage/diagnosis/diagnosis.h"
 
 #define INDENT 4u
 

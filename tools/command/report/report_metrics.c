@@ -6,10 +6,10 @@
 #include "sim/engine/node/traits.h"
 #include "sim/scenario/parsed.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/failure/failure.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/report.h"
 #include "tools/command/report/scope.h"
+#include "tools/command/triage/failure/failure.h"
 
 static void print_label(FILE *out, const char *label)
 {

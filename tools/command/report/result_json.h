@@ -4,7 +4,7 @@
 #define TOOLS_RESULT_JSON_H
 
 #include "sim/base/json_write.h"
-#include "tools/command/runner/runner.h"
+#include "tools/command/workers/runner/runner.h"
 
 /* Returns how the run ended: "as_expected", "unexpected", "interrupted",
  * "step_limit", "time_limit", or "contract" (a breach of sim/node.h). */

@@ -7,8 +7,8 @@
 #include "sim/checks/rules/rules.h"
 #include "sim/engine/node/traits.h"
 #include "tools/command/cli/json_tree.h"
-#include "tools/command/load/node.h"
-#include "tools/command/program/program.h"
+#include "tools/command/host/load/node.h"
+#include "tools/command/host/program/program.h"
 #include "tools/command/report/features.h"
 
 static const struct {

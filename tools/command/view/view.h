@@ -3,7 +3,7 @@
 #define TOOLS_VIEW_H
 
 #include "tools/command/cli/command.h"
-#include "tools/command/failure/subject.h"
+#include "tools/command/triage/failure/subject.h"
 
 /* The options of 'raftsim view'. */
 struct view {

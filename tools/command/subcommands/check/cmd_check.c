@@ -18,8 +18,8 @@
 #include "tools/command/cli/option_types.h"
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/strvec.h"
-#include "tools/command/runner/request.h"
 #include "tools/command/subcommands/check/server.h"
+#include "tools/command/workers/runner/request.h"
 #include "tools/server_file/server_file.h"
 
 struct option_values {

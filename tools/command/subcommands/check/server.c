@@ -11,7 +11,7 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/adapters.h"
 #include "tools/command/cli/json_tree.h"
-#include "tools/command/program/launch.h"
+#include "tools/command/host/program/launch.h"
 
 /* Returns the kit's lines of JSON, to be freed, or NULL if it cannot be run. */
 static char *ask_kit(const char *path, struct input_text text)

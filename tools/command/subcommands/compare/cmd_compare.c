@@ -15,9 +15,9 @@
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/load/node.h"
-#include "tools/command/runner/request.h"
+#include "tools/command/host/load/node.h"
 #include "tools/command/subcommands/compare/compare.h"
+#include "tools/command/workers/runner/request.h"
 
 struct option_values {
     struct compare_options compare; /* What compare_run() gets. */

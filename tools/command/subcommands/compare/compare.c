@@ -7,11 +7,11 @@
 
 #include "sim/base/memory.h"
 #include "tools/command/cli/strvec.h"
-#include "tools/command/failure/failed_run.h"
-#include "tools/command/jobs/outcome.h"
-#include "tools/command/jobs/plan.h"
 #include "tools/command/report/remark_counts.h"
-#include "tools/command/runner/other_rafts.h"
+#include "tools/command/triage/failure/failed_run.h"
+#include "tools/command/workers/jobs/outcome.h"
+#include "tools/command/workers/jobs/plan.h"
+#include "tools/command/workers/runner/other_rafts.h"
 
 struct comparer {
     struct plan plan;

@@ -17,7 +17,7 @@
 #define TOOLS_COMPARE_H
 
 #include "tools/command/cli/seeds.h"
-#include "tools/command/jobs/driver.h"
+#include "tools/command/workers/jobs/driver.h"
 
 #define COMPARE_MAX_NODES 8u
 #define COMPARE_MAX_SEEDS 100000u

@@ -11,11 +11,11 @@
 #include "tools/command/cli/grid.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/failure/failure.h"
-#include "tools/command/program/program.h"
+#include "tools/command/host/program/program.h"
 #include "tools/command/report/field_rows.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/compare/compare.h"
+#include "tools/command/triage/failure/failure.h"
 
 /* Returns a / b in the form "0.12", "4.56" or "1234". */
 static struct sim_phrase format_ratio(uint64_t a, uint64_t b)

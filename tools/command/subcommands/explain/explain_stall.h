@@ -7,7 +7,7 @@
 #include <stdio.h>
 
 #include "sim/explain/why/tables.h"
-#include "tools/command/diagnosis/diagnosis.h"
+#include "tools/command/triage/diagnosis/diagnosis.h"
 
 struct explained_stall {
     const char *rule; /* The sentences on a broken rule, or NULL. */

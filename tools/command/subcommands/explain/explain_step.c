@@ -15,11 +15,11 @@
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/progress_bar.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/failure/isolation.h"
-#include "tools/command/failure/post_mortem.h"
-#include "tools/command/program/notes.h"
+#include "tools/command/host/program/notes.h"
 #include "tools/command/report/report.h"
-#include "tools/command/runner/runner.h"
+#include "tools/command/triage/failure/isolation.h"
+#include "tools/command/triage/failure/post_mortem.h"
+#include "tools/command/workers/runner/runner.h"
 
 /* Each of the first four members is a callback, which finds the others. */
 struct examination {

@@ -3,7 +3,7 @@
 #ifndef TOOLS_EXPLAIN_STEP_H
 #define TOOLS_EXPLAIN_STEP_H
 
-#include "tools/command/failure/subject.h"
+#include "tools/command/triage/failure/subject.h"
 
 /* With `all`, it prints the whole logs. A step that the run does not complete
  * is an error. */

@@ -5,7 +5,7 @@
 #include <stdio.h>
 
 #include "sim/explain/why/why.h"
-#include "tools/command/program/notes.h"
+#include "tools/command/host/program/notes.h"
 
 /* Prints the steps. Unless `notes` is NULL, it puts between them what nodes and
  * client programs have printed up to a program's finding; with `all`, more. */

@@ -7,9 +7,9 @@
 #include "sim/scenario/keys.h"
 #include "tools/command/cli/examples.h"
 #include "tools/command/cli/output.h"
+#include "tools/command/cli/schema/key_tables.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/schema/key_tables.h"
 #include "tools/command/subcommands/help/mentions.h"
 
 #define WIDTH 80u

@@ -4,7 +4,7 @@
 
 #include "sim/base/text.h"
 #include "sim/scenario/keys.h"
-#include "tools/command/schema/key_tables.h"
+#include "tools/command/cli/schema/key_tables.h"
 #include "tools/server_file/server_file.h"
 
 static const struct help_line description[] = {

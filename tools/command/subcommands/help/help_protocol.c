@@ -1,7 +1,7 @@
 /* The help page, and the manual's tables, about the JSON Lines protocol between
  * raftsim and a program. */
-#include "tools/command/program/program.h"
-#include "tools/command/schema/key_tables.h"
+#include "tools/command/cli/schema/key_tables.h"
+#include "tools/command/host/program/program.h"
 
 static const struct help_line description[] = {
     {NULL, "A node that is a program reads one line of JSON for each input, "

@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "tools/command/cli/examples.h"
-#include "tools/command/schema/key_tables.h"
-#include "tools/command/schema/schema.h"
-#include "tools/command/schema/spellings.h"
+#include "tools/command/cli/schema/key_tables.h"
+#include "tools/command/cli/schema/schema.h"
+#include "tools/command/cli/schema/spellings.h"
 
 static const struct help_line synopsis[] = {
     {"{", NULL},

@@ -11,9 +11,9 @@
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/shipped.h"
-#include "tools/command/runner/request.h"
 #include "tools/command/subcommands/help/mentions.h"
 #include "tools/command/subcommands/help/pages.h"
+#include "tools/command/workers/runner/request.h"
 
 #define ENDING ".md"
 

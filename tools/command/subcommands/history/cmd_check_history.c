@@ -14,7 +14,7 @@
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/option_types.h"
 #include "tools/command/cli/options.h"
-#include "tools/command/history/verdict.h"
+#include "tools/command/report/histories/verdict.h"
 
 /* Prints the text at once, and frees it. */
 static void print_and_free(char *text)

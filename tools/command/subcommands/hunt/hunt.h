@@ -32,8 +32,8 @@
 
 #include <stdio.h>
 
-#include "tools/command/jobs/driver.h"
 #include "tools/command/subcommands/hunt/corpus.h"
+#include "tools/command/workers/jobs/driver.h"
 
 #include "sim/scenario/parsed.h"
 

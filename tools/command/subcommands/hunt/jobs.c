@@ -8,9 +8,9 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "tools/command/jobs/outcome.h"
-#include "tools/command/runner/guide.h"
-#include "tools/command/runner/request.h"
+#include "tools/command/workers/jobs/outcome.h"
+#include "tools/command/workers/runner/guide.h"
+#include "tools/command/workers/runner/request.h"
 
 /* Processor time for repeating one run: ten times what a run may take. */
 #define SINGLE_RUN_CPU_US UINT64_C(5000000)

@@ -14,11 +14,11 @@
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/cli/wall_clock.h"
-#include "tools/command/failure/failure.h"
-#include "tools/command/jobs/outcome.h"
-#include "tools/command/process/child.h"
-#include "tools/command/runner/request.h"
 #include "tools/command/subcommands/hunt/internal.h"
+#include "tools/command/triage/failure/failure.h"
+#include "tools/command/workers/jobs/outcome.h"
+#include "tools/command/workers/process/child.h"
+#include "tools/command/workers/runner/request.h"
 
 /* A mutant hangs if a run takes this many times the longest of the control, and
  * at least that long. */

@@ -11,7 +11,7 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/grid.h"
 #include "tools/command/cli/json_tree.h"
-#include "tools/command/runner/request.h"
+#include "tools/command/workers/runner/request.h"
 
 /* A row of the table shows this many characters of code. */
 #define CODE_WIDTH 44

@@ -7,9 +7,9 @@
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "tools/command/cli/strvec.h"
-#include "tools/command/runner/key_path.h"
-#include "tools/command/runner/settings.h"
-#include "tools/command/runner/values.h"
+#include "tools/command/workers/runner/key_path.h"
+#include "tools/command/workers/runner/settings.h"
+#include "tools/command/workers/runner/values.h"
 
 struct axes_column *axes_add(struct axes *axes, const char *key,
                              bool shares_axis)

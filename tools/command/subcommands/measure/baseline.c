@@ -19,10 +19,10 @@
 #include "tools/command/cli/shipped.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/failure/artifact.h"
-#include "tools/command/runner/key_path.h"
-#include "tools/command/runner/settings.h"
 #include "tools/command/subcommands/measure/measure.h"
+#include "tools/command/triage/failure/artifact.h"
+#include "tools/command/workers/runner/key_path.h"
+#include "tools/command/workers/runner/settings.h"
 
 /* The baseline's name heads columns; if longer, "beside" replaces it. */
 #define MAX_NAME_BYTES 16u

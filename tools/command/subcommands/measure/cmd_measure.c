@@ -15,10 +15,10 @@
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/failure/artifact.h"
-#include "tools/command/jobs/driver.h"
-#include "tools/command/runner/request.h"
 #include "tools/command/subcommands/measure/measure.h"
+#include "tools/command/triage/failure/artifact.h"
+#include "tools/command/workers/jobs/driver.h"
+#include "tools/command/workers/runner/request.h"
 
 /* The most seeds. All samples of a row stay in memory until it is done. */
 #define MAX_SEEDS 1000000u

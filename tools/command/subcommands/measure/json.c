@@ -7,7 +7,7 @@
 #include "sim/base/json_write.h"
 #include "sim/base/text.h"
 #include "tools/command/cli/json_tree.h"
-#include "tools/command/program/program.h"
+#include "tools/command/host/program/program.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/measure/measure.h"

@@ -4,11 +4,11 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/program/program.h"
+#include "tools/command/host/program/program.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"
-#include "tools/command/runner/request.h"
 #include "tools/command/subcommands/measure/measure.h"
+#include "tools/command/workers/runner/request.h"
 
 const struct quantity_text quantities[QUANTITY_COUNT] = {
     [SIM_SAMPLED_TO_LEADER] =

@@ -11,12 +11,12 @@
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/failure/failed_run.h"
-#include "tools/command/failure/failure.h"
 #include "tools/command/report/remark_counts.h"
-#include "tools/command/runner/other_rafts.h"
-#include "tools/command/runner/request.h"
-#include "tools/command/statistics/statistics.h"
+#include "tools/command/report/statistics/statistics.h"
+#include "tools/command/triage/failure/failed_run.h"
+#include "tools/command/triage/failure/failure.h"
+#include "tools/command/workers/runner/other_rafts.h"
+#include "tools/command/workers/runner/request.h"
 
 /* With more runs than this, neighbours form one group (statistics.h). */
 #define MAX_GROUPS 1000u

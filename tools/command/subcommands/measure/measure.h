@@ -4,10 +4,10 @@
 #ifndef TOOLS_MEASURE_H
 #define TOOLS_MEASURE_H
 
-#include "tools/command/jobs/plan.h"
-#include "tools/command/statistics/format.h"
-#include "tools/command/statistics/plot.h"
+#include "tools/command/report/statistics/format.h"
+#include "tools/command/report/statistics/plot.h"
 #include "tools/command/subcommands/measure/axes.h"
+#include "tools/command/workers/jobs/plan.h"
 
 /* The measured quantities, in thousandths of their unit. Values 0 to 2 are
  * those of enum sim_sampled, in ms: the time from a fault to the next leader,

@@ -7,10 +7,10 @@
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "tools/command/cli/embedded.h"
-#include "tools/command/failure/failure.h"
 #include "tools/command/report/html.h"
 #include "tools/command/report/report.h"
 #include "tools/command/subcommands/measure/measure.h"
+#include "tools/command/triage/failure/failure.h"
 
 struct page {
     struct sim_text html;

@@ -8,9 +8,9 @@
 #include "tools/command/cli/grid.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/failure/failure.h"
 #include "tools/command/report/remark_counts.h"
 #include "tools/command/subcommands/measure/measure.h"
+#include "tools/command/triage/failure/failure.h"
 
 /* The most kinds of failure that are printed, for all rows together. */
 #define MAX_SHOWN_FAILURES 10u

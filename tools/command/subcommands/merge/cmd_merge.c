@@ -4,21 +4,21 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "tools/command/causes/baseline.h"
 #include "tools/command/cli/file_kind.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/option_types.h"
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/failure/duplicates.h"
 #include "tools/command/report/files.h"
-#include "tools/command/runner/request.h"
+#include "tools/command/search/plan/verdict.h"
 #include "tools/command/subcommands/sweep/kept.h"
 #include "tools/command/subcommands/sweep/report.h"
 #include "tools/command/subcommands/test/evidence.h"
 #include "tools/command/subcommands/test/screen.h"
-#include "tools/command/verdict/verdict.h"
+#include "tools/command/triage/causes/baseline.h"
+#include "tools/command/triage/failure/duplicates.h"
+#include "tools/command/workers/runner/request.h"
 
 struct option_values {
     struct report_files files;  /* The reports to write. */

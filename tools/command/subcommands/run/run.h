@@ -6,17 +6,17 @@
 #define TOOLS_RUN_H
 
 #include "tools/command/cli/progress_bar.h"
-#include "tools/command/failure/debug.h"
-#include "tools/command/failure/duplicates.h"
-#include "tools/command/failure/isolation.h"
 #include "tools/command/report/failure_list.h"
 #include "tools/command/report/remark_counts.h"
 #include "tools/command/report/report.h"
-#include "tools/command/runner/demands.h"
-#include "tools/command/runner/guide.h"
-#include "tools/command/runner/request.h"
-#include "tools/command/runner/source.h"
-#include "tools/command/runner/without.h"
+#include "tools/command/triage/failure/debug.h"
+#include "tools/command/triage/failure/duplicates.h"
+#include "tools/command/triage/failure/isolation.h"
+#include "tools/command/workers/runner/demands.h"
+#include "tools/command/workers/runner/guide.h"
+#include "tools/command/workers/runner/request.h"
+#include "tools/command/workers/runner/source.h"
+#include "tools/command/workers/runner/without.h"
 
 /* The run in progress. It is in memory that a child process shares, so that it
  * can be reported if a node ends that process. */

@@ -8,8 +8,8 @@
 #include "sim/checks/safety/checker.h"
 #include "sim/engine/run/expectations.h"
 #include "tools/command/report/features.h"
-#include "tools/command/runner/lacking.h"
 #include "tools/command/subcommands/run/run.h"
+#include "tools/command/workers/runner/lacking.h"
 
 /* A place has only one remark, and this one decides the verdict. */
 static void put_remark(struct sim_remarks *remarks, enum sim_remark_kind kind,

@@ -11,13 +11,13 @@
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/screenful.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/failure/artifact.h"
-#include "tools/command/failure/failure.h"
-#include "tools/command/failure/failures.h"
-#include "tools/command/failure/post_mortem.h"
-#include "tools/command/process/child.h"
-#include "tools/command/runner/runner.h"
 #include "tools/command/subcommands/run/run.h"
+#include "tools/command/triage/failure/artifact.h"
+#include "tools/command/triage/failure/failure.h"
+#include "tools/command/triage/failure/failures.h"
+#include "tools/command/triage/failure/post_mortem.h"
+#include "tools/command/workers/process/child.h"
+#include "tools/command/workers/runner/runner.h"
 
 void run_set_current(struct run *run, const char *path,
                      const struct input_text *text, uint64_t seed)

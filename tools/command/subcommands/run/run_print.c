@@ -18,10 +18,10 @@
 #include "tools/command/cli/shipped.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/failure/regression.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/origin.h"
 #include "tools/command/subcommands/run/run.h"
+#include "tools/command/triage/failure/regression.h"
 
 void run_print_write_error(struct run *run, const char *file, int error)
 {

@@ -12,11 +12,11 @@
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/seeds.h"
 #include "tools/command/cli/strvec.h"
-#include "tools/command/program/notes.h"
-#include "tools/command/program/program.h"
+#include "tools/command/host/program/notes.h"
+#include "tools/command/host/program/program.h"
 #include "tools/command/report/implementation.h"
-#include "tools/command/runner/runner.h"
 #include "tools/command/subcommands/run/run.h"
+#include "tools/command/workers/runner/runner.h"
 
 struct scenario_file {
     const char *path;

@@ -12,9 +12,9 @@
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/load/node.h"
-#include "tools/command/program/launch.h"
-#include "tools/command/shrink/oracle.h"
+#include "tools/command/host/load/node.h"
+#include "tools/command/host/program/launch.h"
+#include "tools/command/triage/shrink/oracle.h"
 
 /* This limits a control's processor time. */
 #define CPU_LIMIT_US UINT64_C(18000000)

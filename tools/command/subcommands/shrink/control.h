@@ -3,7 +3,7 @@
 #ifndef TOOLS_SHRINK_CONTROL_H
 #define TOOLS_SHRINK_CONTROL_H
 
-#include "tools/command/shrink/shrink.h"
+#include "tools/command/triage/shrink/shrink.h"
 
 /* Runs the scenario with the seeds from first to last, inclusive. If `control`
  * names a Raft ("builtin", "./my.so", ...), it is passed as --node to this

@@ -17,12 +17,12 @@
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/failure/artifact.h"
-#include "tools/command/failure/failure.h"
-#include "tools/command/jobs/start_from.h"
-#include "tools/command/jobs/subcommand.h"
-#include "tools/command/runner/request.h"
 #include "tools/command/subcommands/sweep/sweep.h"
+#include "tools/command/triage/failure/artifact.h"
+#include "tools/command/triage/failure/failure.h"
+#include "tools/command/workers/jobs/start_from.h"
+#include "tools/command/workers/jobs/subcommand.h"
+#include "tools/command/workers/runner/request.h"
 
 struct option_values {
     struct sweep_options sweep;

@@ -14,15 +14,15 @@
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/failure/artifact.h"
-#include "tools/command/failure/failure.h"
-#include "tools/command/failure/root_cause.h"
-#include "tools/command/failure/rule_test.h"
-#include "tools/command/jobs/outcome.h"
-#include "tools/command/load/consent.h"
-#include "tools/command/load/node.h"
-#include "tools/command/runner/runner.h"
+#include "tools/command/host/load/consent.h"
+#include "tools/command/host/load/node.h"
 #include "tools/command/subcommands/sweep/sweep.h"
+#include "tools/command/triage/failure/artifact.h"
+#include "tools/command/triage/failure/failure.h"
+#include "tools/command/triage/failure/root_cause.h"
+#include "tools/command/triage/failure/rule_test.h"
+#include "tools/command/workers/jobs/outcome.h"
+#include "tools/command/workers/runner/runner.h"
 
 struct sweep_corpus_file {
     char *name, *path;

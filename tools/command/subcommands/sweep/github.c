@@ -8,8 +8,8 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/github.h"
 #include "tools/command/cli/output.h"
-#include "tools/command/failure/failure.h"
 #include "tools/command/subcommands/sweep/report.h"
+#include "tools/command/triage/failure/failure.h"
 
 /* A table in the summary has at most this many rows. */
 #define MAX_ROWS 100u

@@ -10,19 +10,19 @@
 #include "sim/base/json_write.h"
 #include "sim/base/memory.h"
 #include "sim/base/remarks.h"
-#include "tools/command/causes/findings.h"
-#include "tools/command/causes/report.h"
 #include "tools/command/cli/file_kind.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/failure/failure.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/report.h"
-#include "tools/command/runner/batches.h"
 #include "tools/command/subcommands/sweep/report.h"
+#include "tools/command/triage/causes/findings.h"
+#include "tools/command/triage/causes/report.h"
+#include "tools/command/triage/failure/failure.h"
+#include "tools/command/workers/runner/batches.h"
 
 /* --- the plain fields ----------------------------------------------------- */
 

@@ -5,12 +5,12 @@
 #include <stdlib.h>
 
 #include "sim/base/text.h"
-#include "tools/command/causes/findings.h"
-#include "tools/command/causes/known.h"
 #include "tools/command/cli/output.h"
-#include "tools/command/failure/failure.h"
 #include "tools/command/report/junit.h"
 #include "tools/command/subcommands/sweep/report.h"
+#include "tools/command/triage/causes/findings.h"
+#include "tools/command/triage/causes/known.h"
+#include "tools/command/triage/failure/failure.h"
 
 /* The message for a scenario that fails only because of --strict. */
 #define UNTESTED_MESSAGE                                                       \

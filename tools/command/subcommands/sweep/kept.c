@@ -9,7 +9,7 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/failure/failure.h"
+#include "tools/command/triage/failure/failure.h"
 
 /* --- one ------------------------------------------------------------------ */
 

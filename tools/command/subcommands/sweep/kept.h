@@ -8,8 +8,8 @@
 #include <stdio.h>
 
 #include "tools/command/cli/command.h"
-#include "tools/command/failure/failed_run.h"
-#include "tools/command/failure/replay_state.h"
+#include "tools/command/triage/failure/failed_run.h"
+#include "tools/command/triage/failure/replay_state.h"
 
 struct sweep_kept {
     char *file;                 /* its name in the corpus */

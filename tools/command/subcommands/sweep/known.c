@@ -1,17 +1,17 @@
 /* Old and new causes in the report of a sweep. */
-#include "tools/command/causes/known.h"
+#include "tools/command/triage/causes/known.h"
 
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
-#include "tools/command/causes/findings.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/diagnosis/diagnosis.h"
-#include "tools/command/failure/artifact.h"
-#include "tools/command/failure/identity.h"
 #include "tools/command/subcommands/sweep/report.h"
+#include "tools/command/triage/causes/findings.h"
+#include "tools/command/triage/diagnosis/diagnosis.h"
+#include "tools/command/triage/failure/artifact.h"
+#include "tools/command/triage/failure/identity.h"
 
 bool sweep_has_reference(const struct sweep_report *report)
 {

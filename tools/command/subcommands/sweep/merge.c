@@ -5,12 +5,12 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
-#include "tools/command/causes/findings.h"
-#include "tools/command/causes/other_build.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/failure/failure.h"
-#include "tools/command/runner/batches.h"
 #include "tools/command/subcommands/sweep/report.h"
+#include "tools/command/triage/causes/findings.h"
+#include "tools/command/triage/causes/other_build.h"
+#include "tools/command/triage/failure/failure.h"
+#include "tools/command/workers/runner/batches.h"
 
 /* --- whether they belong together ----------------------------------------- */
 

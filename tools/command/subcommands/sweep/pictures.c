@@ -3,8 +3,8 @@
 #include <stdlib.h>
 
 #include "sim/base/text.h"
-#include "tools/command/jobs/subcommand.h"
 #include "tools/command/subcommands/sweep/sweep.h"
+#include "tools/command/workers/jobs/subcommand.h"
 
 /* Returns whether the failure has a file from which it can be replayed. */
 static bool is_drawable(const struct failed_run *failure)

@@ -5,8 +5,8 @@
 
 #include "sim/base/bisect.h"
 #include "sim/base/memory.h"
-#include "tools/command/runner/batches.h"
-#include "tools/command/runner/guide.h"
+#include "tools/command/workers/runner/batches.h"
+#include "tools/command/workers/runner/guide.h"
 
 /* --- failures and digests ------------------------------------------------- */
 

@@ -13,14 +13,14 @@
 #ifndef TOOLS_SWEEP_REPORT_H
 #define TOOLS_SWEEP_REPORT_H
 
-#include "tools/command/causes/baseline.h"
-#include "tools/command/causes/decision.h"
-#include "tools/command/jobs/shards.h"
 #include "tools/command/report/field_rows.h"
 #include "tools/command/report/files.h"
 #include "tools/command/report/remark_counts.h"
 #include "tools/command/subcommands/sweep/kept.h"
 #include "tools/command/subcommands/sweep/ranges.h"
+#include "tools/command/triage/causes/baseline.h"
+#include "tools/command/triage/causes/decision.h"
+#include "tools/command/workers/jobs/shards.h"
 
 /* The hash (`value`) of how the runs of batch number `batch` ended. */
 struct sweep_digest {

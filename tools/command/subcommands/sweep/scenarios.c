@@ -10,11 +10,11 @@
 #include "tools/command/cli/scratch.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/failure/artifact.h"
-#include "tools/command/jobs/driver.h"
-#include "tools/command/program/program.h"
-#include "tools/command/runner/request.h"
+#include "tools/command/host/program/program.h"
 #include "tools/command/subcommands/sweep/sweep.h"
+#include "tools/command/triage/failure/artifact.h"
+#include "tools/command/workers/jobs/driver.h"
+#include "tools/command/workers/runner/request.h"
 
 static bool may_have_cluster(const struct sim_scenario *scenario)
 {

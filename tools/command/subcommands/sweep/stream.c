@@ -17,8 +17,8 @@
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/runner/request.h"
 #include "tools/command/subcommands/sweep/sweep.h"
+#include "tools/command/workers/runner/request.h"
 
 static bool make_folder(struct sweep_streams *streams, const char *folder)
 {

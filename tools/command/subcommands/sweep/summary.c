@@ -5,12 +5,12 @@
 
 #include "sim/base/text.h"
 #include "tools/command/cli/input.h"
-#include "tools/command/failure/duplicates.h"
-#include "tools/command/failure/failure.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/origin.h"
 #include "tools/command/subcommands/sweep/report.h"
+#include "tools/command/triage/failure/duplicates.h"
+#include "tools/command/triage/failure/failure.h"
 
 #define MAX_SEED_RANGES 4u
 

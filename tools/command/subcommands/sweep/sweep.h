@@ -8,9 +8,9 @@
 #ifndef TOOLS_SWEEP_H
 #define TOOLS_SWEEP_H
 
-#include "tools/command/causes/reference.h"
-#include "tools/command/jobs/plan.h"
 #include "tools/command/subcommands/sweep/report.h"
+#include "tools/command/triage/causes/reference.h"
+#include "tools/command/workers/jobs/plan.h"
 
 struct sweep_options {
     struct run_request request;       /* Options of each run, such as --node. */

@@ -5,13 +5,13 @@
 
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
-#include "tools/command/causes/decision.h"
-#include "tools/command/causes/findings.h"
-#include "tools/command/causes/known.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/failure/failure.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/sweep/report.h"
+#include "tools/command/triage/causes/decision.h"
+#include "tools/command/triage/causes/findings.h"
+#include "tools/command/triage/causes/known.h"
+#include "tools/command/triage/failure/failure.h"
 
 /* A run that a limit has stopped has neither failed nor passed. */
 static bool is_stopped(const struct failed_run *run)

@@ -5,7 +5,7 @@
 #ifndef TOOLS_TEST_EVIDENCE_H
 #define TOOLS_TEST_EVIDENCE_H
 
-#include "tools/command/verdict/test.h"
+#include "tools/command/search/plan/test.h"
 
 /* Prints the first failure on stderr during the search. With `may_explain`,
  * workers first find its lines in the Raft's source. Nothing is kept. */

@@ -6,9 +6,9 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/report/features.h"
+#include "tools/command/search/plan/attacks.h"
+#include "tools/command/search/plan/topics.h"
 #include "tools/command/subcommands/test/screen.h"
-#include "tools/command/verdict/attacks.h"
-#include "tools/command/verdict/topics.h"
 
 static const struct help_line description[] = {
     {NULL, "Tests a Raft implementation without a scenario of yours. It begins "

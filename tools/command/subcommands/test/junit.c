@@ -6,12 +6,12 @@
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "sim/checks/safety/checker.h"
-#include "tools/command/causes/findings.h"
-#include "tools/command/causes/known.h"
 #include "tools/command/report/junit.h"
 #include "tools/command/report/property_counts.h"
+#include "tools/command/search/plan/verdict.h"
 #include "tools/command/subcommands/test/screen.h"
-#include "tools/command/verdict/verdict.h"
+#include "tools/command/triage/causes/findings.h"
+#include "tools/command/triage/causes/known.h"
 
 static const struct finding *
 worst_failure_of_topic(const struct test_verdict *verdict, uint32_t topic)

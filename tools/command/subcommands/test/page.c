@@ -7,18 +7,18 @@
 
 #include "sim/base/text.h"
 #include "sim/checks/safety/checker.h"
-#include "tools/command/causes/findings.h"
-#include "tools/command/causes/known.h"
 #include "tools/command/cli/embedded.h"
 #include "tools/command/cli/strvec.h"
-#include "tools/command/diagnosis/diagnosis.h"
-#include "tools/command/failure/failure.h"
 #include "tools/command/report/html.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/property_counts.h"
 #include "tools/command/report/scope.h"
+#include "tools/command/search/plan/verdict.h"
 #include "tools/command/subcommands/test/screen.h"
-#include "tools/command/verdict/verdict.h"
+#include "tools/command/triage/causes/findings.h"
+#include "tools/command/triage/causes/known.h"
+#include "tools/command/triage/diagnosis/diagnosis.h"
+#include "tools/command/triage/failure/failure.h"
 
 static const char *const css_classes[] = {
     [TERMINAL_PLAIN] = "plain", [TERMINAL_GOOD] = "good",

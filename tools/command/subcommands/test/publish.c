@@ -3,12 +3,12 @@
 #include <stdlib.h>
 
 #include "tools/command/cli/github.h"
-#include "tools/command/diagnosis/diagnosis.h"
-#include "tools/command/failure/failure.h"
-#include "tools/command/program/lines.h"
+#include "tools/command/host/program/lines.h"
 #include "tools/command/report/files.h"
+#include "tools/command/search/plan/verdict.h"
 #include "tools/command/subcommands/test/screen.h"
-#include "tools/command/verdict/verdict.h"
+#include "tools/command/triage/diagnosis/diagnosis.h"
+#include "tools/command/triage/failure/failure.h"
 
 static void annotate_causes_for_github(const struct test_verdict *verdict,
                                        const char *program, FILE *out)

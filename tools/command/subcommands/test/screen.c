@@ -9,13 +9,13 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "tools/command/causes/known.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/report.h"
-#include "tools/command/runner/request.h"
-#include "tools/command/verdict/verdict.h"
+#include "tools/command/search/plan/verdict.h"
+#include "tools/command/triage/causes/known.h"
+#include "tools/command/workers/runner/request.h"
 
 #define LABEL_COLUMNS 15 /* Those before the text of a row. */
 

@@ -7,7 +7,7 @@
 #define TOOLS_TEST_SCREEN_H
 
 #include "tools/command/cli/output.h"
-#include "tools/command/verdict/reasons.h"
+#include "tools/command/search/plan/reasons.h"
 
 /* --- screen.c ------------------------------------------------------------- */
 

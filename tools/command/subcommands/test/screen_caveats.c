@@ -10,13 +10,13 @@
 #include "sim/engine/faults/asks.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/strvec.h"
-#include "tools/command/program/program.h"
+#include "tools/command/host/program/program.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/points.h"
 #include "tools/command/report/scope.h"
+#include "tools/command/search/plan/topics.h"
+#include "tools/command/search/plan/verdict.h"
 #include "tools/command/subcommands/test/screen.h"
-#include "tools/command/verdict/topics.h"
-#include "tools/command/verdict/verdict.h"
 
 static void add_unchecked_properties(struct sim_text *text,
                                      const struct test_verdict *verdict)

@@ -6,16 +6,16 @@
 #include <string.h>
 
 #include "sim/base/text.h"
-#include "tools/command/causes/decision.h"
-#include "tools/command/causes/findings.h"
-#include "tools/command/causes/known.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/failure/failure.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/scope.h"
+#include "tools/command/search/plan/verdict.h"
 #include "tools/command/subcommands/test/screen.h"
-#include "tools/command/verdict/verdict.h"
+#include "tools/command/triage/causes/decision.h"
+#include "tools/command/triage/causes/findings.h"
+#include "tools/command/triage/causes/known.h"
+#include "tools/command/triage/failure/failure.h"
 
 static bool has_room(const struct test_last_line *end, size_t size)
 {

@@ -8,11 +8,11 @@
 
 #include "sim/base/grid.h"
 #include "sim/base/text.h"
-#include "tools/command/causes/findings.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/diagnosis/diagnosis.h"
+#include "tools/command/search/plan/verdict.h"
 #include "tools/command/subcommands/test/screen.h"
-#include "tools/command/verdict/verdict.h"
+#include "tools/command/triage/causes/findings.h"
+#include "tools/command/triage/diagnosis/diagnosis.h"
 
 #define INDENT 2u
 

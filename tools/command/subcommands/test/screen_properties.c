@@ -9,8 +9,8 @@
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/report/property_counts.h"
+#include "tools/command/search/plan/verdict.h"
 #include "tools/command/subcommands/test/screen.h"
-#include "tools/command/verdict/verdict.h"
 
 /* A pass names so many, which are those of the paper's Figure 3 if all held. */
 #define MAX_NAMES 5u

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/subcommands/test/screen.h"
+#include "tools/command/triage/diagnosis/diagnosis.h"
 
 #define ALL SIZE_MAX    /* no limit, in a struct cut */
 #define N_LOCATIONS 11u /* source locations in a diagnosis_statement */

@@ -7,8 +7,8 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/report/scope.h"
+#include "tools/command/search/plan/verdict.h"
 #include "tools/command/subcommands/test/screen.h"
-#include "tools/command/verdict/verdict.h"
 
 #define NAME_WIDTH 18   /* columns for a topic's name */
 #define RESULT_WIDTH 12 /* columns for its result, such as "passed" */

@@ -3,11 +3,11 @@
 
 #include "sim/base/text.h"
 #include "tools/command/cli/strvec.h"
-#include "tools/command/diagnosis/diagnosis.h"
-#include "tools/command/program/lines.h"
+#include "tools/command/host/program/lines.h"
 #include "tools/command/report/html.h"
 #include "tools/command/report/report.h"
 #include "tools/command/subcommands/test/screen.h"
+#include "tools/command/triage/diagnosis/diagnosis.h"
 
 /* The most lines of context above an unreached block, to show its condition. */
 #define LINES_BEFORE 4u
