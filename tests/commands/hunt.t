@@ -21,7 +21,7 @@
   a 2 of 2 crash progress 3 3 20 20 T
   $ row contract 'other contract; exit 3'
   a 2 of 2 contract 3 3 25 25 T
-  $ row expectation 'other unexpected; exit 1'
+  $ row expectation 'other unexpected expectation; exit 1'
   a 2 of 2 expectation 3 3 25 25 T
   $ row progress 'other not_repeatable; exit 3'
   a 2 of 2 not_repeatable progress 3 3 25 25 T

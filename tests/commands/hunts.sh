@@ -18,7 +18,7 @@ FIRST=$(echo "$*" | sed -E 's/.* --seeds?=([0-9]+).*/\1/')
 FILES=$(echo "$*" | sed 's/.* -- //' | wc -w)
 RUNS=0
 report() {
-    printf '{"seed":"%s","verdict":"%s","steps":%s,"violation":%s}\n' \
+    printf '{"seed":"%s","verdict":"%s","steps":%s,"failure":%s}\n' \
         $((FIRST + RUNS / FILES)) "$1" "$2" "${3:-null}"
     RUNS=$((RUNS + 1))
 }
@@ -27,8 +27,8 @@ case $ARGS in
 *) good() { trap '[ $? != 0 ] || report as_expected 10' EXIT; } ;;
 esac
 always_good() { while :; do good; done; }
-bad() { report unexpected 5 "{\"property\":\"$1\"}"; }
-other() { report "$1" 5; }
+bad() { report unexpected 5 "{\"what\":\"$1\"}"; }
+other() { report "$1" 5 "{\"what\":\"${2:-$1}\"}"; }
 without() { case $ARGS in *"/nemeses/$1,"*) true ;; *) false ;; esac; }
 first_start() { case $ARGS in *=1000000000000*) true ;; *) false ;; esac; }
 log() { echo "$ALL" >>log; }

@@ -5,7 +5,6 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/github.h"
 #include "tools/command/cli/input.h"
-#include "tools/command/triage/failure/failure.h"
 #include "tools/command/workers/process/child.h"
 
 static size_t size_of(size_t capacity)
@@ -43,7 +42,7 @@ void failure_list_print(const struct failure_list *list, FILE *out)
         const struct failure_list_entry *failure = &list->entries[i];
         fprintf(out, "  %s%s%s: %s\n    %s\n", input_name(failure->path),
                 failure->title[0] != '\0' ? ", " : "", failure->title,
-                failure_titled(failure->problem).text, failure->command);
+                failure->problem, failure->command);
     }
 }
 
@@ -54,9 +53,8 @@ void failure_list_annotate(const struct failure_list *list, FILE *out)
         char *title =
             sim_format("raftsim%s%s", failure->title[0] != '\0' ? ": " : "",
                        failure->title);
-        github_annotate("error", failure->path, 0, title,
-                        failure_titled(failure->problem).text, failure->command,
-                        out);
+        github_annotate("error", failure->path, 0, title, failure->problem,
+                        failure->command, out);
         free(title);
     }
 }

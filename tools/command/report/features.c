@@ -3,28 +3,6 @@
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/workers/runner/lacking.h"
 
-void bit_names_put(struct sim_json_writer *json, const char *key, uint32_t bits,
-                   bit_name *name_of)
-{
-    sim_json_open_list(json, key);
-    for (uint32_t bit = 1; bit != 0; bit <<= 1) {
-        if ((bits & bit) != 0) {
-            json_put_if_any(json, NULL, name_of(bit));
-        }
-    }
-    sim_json_close_list(json);
-}
-
-uint32_t bit_names_read(const cJSON *list, bit_name *name_of)
-{
-    uint32_t bits = 0;
-    for (uint32_t bit = 1; bit != 0; bit <<= 1) {
-        const char *name = name_of(bit);
-        bits |= name != NULL && json_list_has(list, name) ? bit : 0;
-    }
-    return bits;
-}
-
 const char *features_keyword(uint32_t feature)
 {
     return feature == SIM_FEATURE_JOINT ? "joint" : sim_feature_name(feature);

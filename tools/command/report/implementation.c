@@ -44,28 +44,10 @@ void implementation_end_line(const char *node, const struct strvec *substituted,
     free(text);
 }
 
-void implementation_join_guesses(struct strvec *guesses,
-                                 const struct strvec *more)
-{
-    if (more->count == 0) {
-        return;
-    }
-    struct strvec all = *guesses;
-    *guesses = (struct strvec){0};
-    strvec_add_all(&all, more);
-    strvec_sort(&all);
-    for (size_t i = 0; i < all.count; i++) {
-        if (i == 0 || !program_is_same_guess(all.items[i - 1], all.items[i])) {
-            strvec_add(guesses, "%s", all.items[i]);
-        }
-    }
-    strvec_free(&all);
-}
-
 void implementation_print_guesses(const struct strvec *guesses, FILE *out)
 {
     struct strvec sorted = {0};
-    implementation_join_guesses(&sorted, guesses);
+    program_join_guesses(&sorted, guesses);
     for (size_t i = 0; i < sorted.count; i++) {
         fputs("Remark: ", out);
         terminal_hang(out, TERMINAL_PLAIN, sorted.items[i], strlen("Remark: "),

@@ -28,10 +28,6 @@ char *implementation_describe(const char *node,
 void implementation_end_line(const char *node, const struct strvec *substituted,
                              FILE *out);
 
-/* Merges `more` into `guesses`, sorted and without duplicates. */
-void implementation_join_guesses(struct strvec *guesses,
-                                 const struct strvec *more);
-
 /* Prints a line "Remark: ..." for each guess. */
 void implementation_print_guesses(const struct strvec *guesses, FILE *out);
 

@@ -2,7 +2,6 @@ command_sources += files(
   'explain_json.c',
   'failure_list.c',
   'features.c',
-  'field_rows.c',
   'files.c',
   'html.c',
   'implementation.c',

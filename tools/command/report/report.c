@@ -22,6 +22,7 @@
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/remark_counts.h"
 #include "tools/command/report/report_screen.h"
+#include "tools/command/report/wording.h"
 #include "tools/command/triage/failure/failure.h"
 #include "tools/command/triage/failure/failures.h"
 #include "tools/command/triage/failure/replay.h"
@@ -37,7 +38,7 @@ static bool is_excused(const struct report *report)
     }
     /* That is the first failure, unless the run is named after a rule. */
     for (size_t i = 0; i < all->count; i++) {
-        if (strcmp(all->items[i].id.rule, whole.rule) == 0) {
+        if (strcmp(all->items[i].rule, whole.rule) == 0) {
             return all->items[i].is_allowed;
         }
     }
@@ -45,7 +46,7 @@ static bool is_excused(const struct report *report)
 }
 
 /* Returns the failure that fails the run behind an excused one, or NULL. */
-static const struct failure_item *failure_behind(const struct report *report)
+static const struct failure *failure_behind(const struct report *report)
 {
     return report->failures != NULL && is_excused(report)
                ? failures_first_failing(report->failures)
@@ -247,75 +248,77 @@ static const char *limit_of(const struct report *report)
                : NULL;
 }
 
-static void describe_failure_behind(const struct report *report,
-                                    char text[REPORT_PROBLEM_SIZE])
+/* Lets an excused failure tell of the one behind it. */
+static void tell_of(struct failure *excused, const struct failure *behind)
 {
-    const struct failure_item *item = failure_behind(report);
-    struct sim_text room = sim_text_in(text, REPORT_PROBLEM_SIZE);
-    if (item->id.rule[0] != '\0') {
-        sim_text_add(&room,
-                     "the rule %s was broken too, and is not waived; --set "
-                     "only_rule=%s shows where",
-                     item->id.rule, item->id.rule);
+    bool is_rule = behind->rule[0] != '\0';
+    excused->step = 0;
+    excused->pointer[0] = '\0';
+    if (is_rule) {
+        failure_set_problem(excused,
+                            "the rule %s was broken too, and is not waived; "
+                            "--set only_rule=%s shows where",
+                            behind->rule, behind->rule);
     } else {
-        sim_text_put(&room, item->text);
+        failure_set_problem(excused, "%s", behind->problem);
     }
 }
 
-void report_problem(const struct report *report, char text[REPORT_PROBLEM_SIZE])
+static void describe_difference(struct failure *failure,
+                                const struct sim_difference *difference)
+{
+    char *text = report_difference_text(difference);
+    snprintf(failure->detail, sizeof failure->detail, "%s", text);
+    free(text);
+    if (difference->at_end) {
+        failure_set_problem(failure,
+                            "not reproducible: run twice, it ended differently "
+                            "after the same %" PRIu64 " steps",
+                            difference->step);
+    } else {
+        failure_set_problem(
+            failure,
+            "not reproducible: run twice, it differed in step %" PRIu64
+            " at %s",
+            difference->step, sim_seconds(difference->sides[0].time_us).text);
+    }
+}
+
+struct failure report_failure(const struct report *report)
 {
     const struct sim_run_result *result = &report->outcome->result;
-    size_t room = REPORT_PROBLEM_SIZE;
-    const struct sim_difference *difference = report->difference;
+    struct failure failure;
+    failure_of(&failure, result, report->differs);
+    if (report->difference != NULL) {
+        describe_difference(&failure, report->difference);
+    }
+
     if (failure_behind(report) != NULL) {
-        describe_failure_behind(report, text);
-        return;
-    }
-    if (difference != NULL && difference->at_end) {
-        snprintf(text, room,
-                 "not reproducible: run twice, it ended differently after the "
-                 "same %" PRIu64 " steps",
-                 difference->step);
-    } else if (difference != NULL) {
-        uint64_t time_us = difference->sides[0].time_us;
-        snprintf(text, room,
-                 "not reproducible: run twice, it differed in step %" PRIu64
-                 " at %s",
-                 difference->step, sim_seconds(time_us).text);
+        tell_of(&failure, failure_behind(report));
     } else if (report->differs) {
-        snprintf(text, room, "not reproducible");
-    } else if (result->verdict == SIM_VERDICT_CONTRACT) {
-        snprintf(text, room, "%s%s",
-                 result->headline[0] != '\0' ? "" : "broke the contract: ",
-                 result->contract);
-    } else if (limit_of(report) != NULL) {
-        snprintf(text, room, "undecided, %s%s",
-                 result->is_exhausted ? "because " : "", limit_of(report));
+        struct sim_text why = {0};
+        sim_text_put(&why, failure.problem);
+        guard_add_why_runs_differ(&why);
+        failure_set_problem(&failure, "%s", why.bytes);
+        free(why.bytes);
+    } else if (failure.type != FAILURE_CONTRACT && limit_of(report) != NULL) {
+        failure_set_problem(&failure, "undecided, %s%s",
+                            result->is_exhausted ? "because " : "",
+                            limit_of(report));
     } else if (result->verdict == SIM_VERDICT_RUNNING) {
-        snprintf(text, room, "undecided, interrupted");
+        failure_set_problem(&failure, "undecided, interrupted");
     } else if (report_fails_strict(report)) {
-        snprintf(text, room, REPORT_TESTED_NOTHING);
-    } else if (result->violated) {
-        snprintf(text, room, "%s was violated in step %" PRIu64,
-                 sim_property_name(result->violation.property),
-                 result->violation.step);
-    } else {
-        snprintf(text, room, "%s: %s", failure_unmet(result)->pointer,
-                 failure_unmet(result)->text);
+        failure_set_problem(&failure, REPORT_TESTED_NOTHING);
     }
-    if (report->differs) {
-        struct sim_text rest =
-            sim_text_in(text + strlen(text), room - strlen(text));
-        guard_add_why_runs_differ(&rest);
-    }
+    return failure;
 }
 
 void report_print_short(const struct report *report, FILE *out)
 {
-    char text[REPORT_PROBLEM_SIZE];
-    report_problem(report, text);
+    const struct failure failure = report_failure(report);
     fprintf(out, "%s, seed %" PRIu64 ": %s\n", input_name(report->path),
-            report->outcome->result.seed, failure_titled(text).text);
+            report->outcome->result.seed,
+            wording_of_failure(&failure, report->source).text);
 }
 
 static void print_misses(const struct report *report, FILE *out)
@@ -337,12 +340,10 @@ static void print_misses(const struct report *report, FILE *out)
 
 static void print_failure_behind(const struct report *report, FILE *out)
 {
-    const struct failure *id = &failure_behind(report)->id;
+    const struct failure *id = failure_behind(report);
     terminal_print(out, TERMINAL_BAD, "FAILED");
     if (id->type != FAILURE_EXPECTATION || id->rule[0] != '\0') {
-        char problem[REPORT_PROBLEM_SIZE];
-        describe_failure_behind(report, problem);
-        fprintf(out, ": %s", problem);
+        fprintf(out, ": %s", report_failure(report).problem);
     } else if (!report->outcome->failures.is_violation_expected) {
         fputs(": an expectation was missed, and that is not waived", out);
     } else {
@@ -370,7 +371,7 @@ void report_print_verdict(const struct report *report, FILE *out)
     if (report->is_allowed) {
         terminal_print(out, TERMINAL_CAUTION, "ALLOWED");
         fprintf(out, ": %s is waived by --allow",
-                failure_check_name(&report->failures->items->id));
+                failure_check_name(report->failures->items));
         return;
     }
     if (failure_behind(report) != NULL) {

@@ -7,10 +7,10 @@
 #include "tools/command/cli/command.h"
 #include "tools/command/host/program/cost.h"
 #include "tools/command/triage/diagnosis/diagnosis.h"
+#include "tools/command/triage/failure/failure.h"
 #include "tools/command/workers/runner/other_rafts.h"
 #include "tools/command/workers/runner/runner.h"
 
-struct failure;
 struct failures;
 struct lines;
 struct replay;
@@ -18,9 +18,6 @@ struct scenario_source;
 struct sim_json_writer;
 struct sim_tables;
 struct timeline;
-
-/* The size of the text of report_problem(). */
-#define REPORT_PROBLEM_SIZE 512u
 
 /* This many of the steps before a failure are printed. */
 #define REPORT_LAST_STEPS 20u
@@ -134,12 +131,11 @@ struct death_report {
 /* Prints such a run as one JSON object on one line. */
 void report_print_death_json(const struct death_report *report, FILE *out);
 
-/* Writes one line on what is wrong with a run that is not as expected:
- * "election_safety was violated in step 812". */
-void report_problem(const struct report *report,
-                    char text[REPORT_PROBLEM_SIZE]);
+/* Returns the failure that stands for the run. Its `problem` says why the run
+ * is not as expected, even if that is no failure, as with --strict. */
+struct failure report_failure(const struct report *report);
 
-/* Prints report_problem() as one line among many, after "FILE, seed 7: ". */
+/* Prints that as one line among many, after "FILE, seed 7: ". */
 void report_print_short(const struct report *report, FILE *out);
 
 /* Returns whether 'raftsim explain' can trace what went wrong. */

@@ -11,6 +11,7 @@
 #include "tools/command/host/program/lines.h"
 #include "tools/command/host/program/program.h"
 #include "tools/command/report/features.h"
+#include "tools/command/report/fields/field_rows.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/points.h"
 #include "tools/command/report/property_counts.h"
@@ -227,7 +228,6 @@ static void put_lines(struct sim_json_writer *json, const char *name,
     sim_json_close_list(json);
 }
 
-/* Writes the failure's identity, by which two runs fail in the same way. */
 static void put_failure(struct sim_json_writer *json,
                         const struct failure *failure)
 {
@@ -236,7 +236,7 @@ static void put_failure(struct sim_json_writer *json,
         return;
     }
     sim_json_open_object(json, "failure");
-    failure_put_members(json, failure);
+    failure_put(json, failure, FAILURE_OF_RUN);
     sim_json_close_object(json);
 }
 
@@ -354,11 +354,9 @@ static void put_ending(struct sim_json_writer *json,
                        const struct report *report)
 {
     const struct sim_run_result *result = &report->outcome->result;
-    struct failure failure;
+    const struct failure failure = report_failure(report);
     if (report_exit_code(report) != EXIT_AS_EXPECTED) {
-        char problem[REPORT_PROBLEM_SIZE];
-        report_problem(report, problem);
-        sim_json_put_text(json, "problem", problem);
+        sim_json_put_text(json, "problem", failure.problem);
     }
     result_json_put_violation(json, "violation", result);
     result_json_put_unmet(json, "unmet", report->outcome);
@@ -392,7 +390,6 @@ static void put_ending(struct sim_json_writer *json,
     if (report->difference != NULL) {
         put_run_difference(json, report->difference);
     }
-    failure_of(&failure, result, report->differs);
     put_failure(json, &failure);
     if (report->failures != NULL) {
         failures_put(json, report->failures);

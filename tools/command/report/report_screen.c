@@ -188,7 +188,7 @@ static void print_note(const char *label, const char *text, FILE *out)
 static void print_guesses(const struct strvec *guesses, FILE *out)
 {
     struct strvec sorted = {0};
-    implementation_join_guesses(&sorted, guesses);
+    program_join_guesses(&sorted, guesses);
     for (size_t i = 0; i < sorted.count; i++) {
         print_note("Remark", sorted.items[i], out);
     }

@@ -10,6 +10,7 @@
 #include "tools/command/host/load/node.h"
 #include "tools/command/host/program/program.h"
 #include "tools/command/report/features.h"
+#include "tools/command/report/fields/field_rows.h"
 
 static const struct {
     uint32_t bit;

@@ -11,6 +11,8 @@
 #include "sim/base/text.h"
 #include "sim/scenario/units.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/triage/failure/failure.h"
+#include "tools/command/workers/runner/source.h"
 
 #define DIGITS "0123456789"
 
@@ -97,6 +99,34 @@ struct sim_phrase wording_of_pointer(const char *pointer)
         sim_text_add(&text, "%c", *rest == '/' ? '.' : *rest);
     }
     return name;
+}
+
+struct sim_phrase wording_of_place(const char *pointer,
+                                   const struct scenario_source *source)
+{
+    const struct sim_phrase name = wording_of_pointer(pointer);
+    size_t line = source != NULL && pointer[0] == '/'
+                      ? scenario_source_line(source, pointer)
+                      : 0;
+    return line > 0 ? sim_phrase("%s (line %zu)", name.text, line) : name;
+}
+
+struct wording_line wording_of_failure(const struct failure *failure,
+                                       const struct scenario_source *source)
+{
+    struct wording_line line;
+    struct sim_text text = sim_text_in(line.text, sizeof line.text);
+    if (failure->step > 0) {
+        sim_text_add(&text, "%s was violated in step %" PRIu64,
+                     failure_title(failure->what), failure->step);
+    } else if (failure->pointer[0] != '\0') {
+        sim_text_add(&text, "%s: %s",
+                     wording_of_place(failure->pointer, source).text,
+                     failure->detail);
+    } else {
+        sim_text_put(&text, failure->problem);
+    }
+    return line;
 }
 
 /* Returns the size of the first sentence, with its full stop. */

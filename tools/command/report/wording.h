@@ -7,6 +7,8 @@
 
 #include "sim/base/grid.h"
 #include "sim/base/text.h"
+#include "tools/command/triage/failure/failure.h"
+#include "tools/command/workers/runner/source.h"
 
 /* Returns the text for a screen, to be freed. Its times have the screen's form,
  * with so many decimals, and "/faults/0" has become "fault 1". What stands in
@@ -16,6 +18,20 @@ char *wording_for_screen(const char *text, unsigned decimals);
 /* Returns a name for a JSON pointer into a scenario: "fault 1" for "/faults/0",
  * and otherwise the key as --set takes it. */
 struct sim_phrase wording_of_pointer(const char *pointer);
+
+/* Returns that name with its line: "fault 1 (line 12)". It has none if the
+ * value is not in the file, or if `source` is NULL. */
+struct sim_phrase wording_of_place(const char *pointer,
+                                   const struct scenario_source *source);
+
+struct wording_line {
+    char text[FAILURE_LINE_SIZE];
+};
+
+/* Returns a failure in one line: "Election Safety was violated in step 812".
+ * `source` is that of its scenario, or NULL. */
+struct wording_line wording_of_failure(const struct failure *failure,
+                                       const struct scenario_source *source);
 
 /* Prints wording_for_screen() with each sentence on lines of its own. */
 void wording_print(const char *text, unsigned decimals, unsigned indent,

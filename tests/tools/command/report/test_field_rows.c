@@ -6,7 +6,7 @@
 
 #include "sim/base/json_write.h"
 #include "tools/command/cli/strvec.h"
-#include "tools/command/report/field_rows.h"
+#include "tools/command/report/fields/field_rows.h"
 
 struct sample {
     uint64_t runs, longest, limit, seed, hash;

@@ -59,3 +59,20 @@ void program_forget_guesses(const struct sim_node_type *type)
         *last = NULL;
     }
 }
+
+void program_join_guesses(struct strvec *guesses, const struct strvec *more)
+{
+    if (more->count == 0) {
+        return;
+    }
+    struct strvec all = *guesses;
+    *guesses = (struct strvec){0};
+    strvec_add_all(&all, more);
+    strvec_sort(&all);
+    for (size_t i = 0; i < all.count; i++) {
+        if (i == 0 || !program_is_same_guess(all.items[i - 1], all.items[i])) {
+            strvec_add(guesses, "%s", all.items[i]);
+        }
+    }
+    strvec_free(&all);
+}

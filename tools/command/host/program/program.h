@@ -83,6 +83,9 @@ const char *program_reported_error(const struct sim_node_type *type);
 /* Compares two guesses up to ": ", because the rest may vary by run. */
 bool program_is_same_guess(const char *a, const char *b);
 
+/* Merges `more` into `guesses`, sorted and without duplicates. */
+void program_join_guesses(struct strvec *guesses, const struct strvec *more);
+
 /* Returns the line coverage since the last call. Free it with lines_clear(). */
 struct lines program_take_lines(const struct sim_node_type *type);
 

@@ -72,12 +72,13 @@ static bool record_posix_run(struct test_stage *self,
                 "only what POSIX promises, the same scenario and seed fail: "
                 "%s.",
                 posix->run->folder,
-                outcome->failure->headline[0] != '\0'
-                    ? outcome->failure->headline
-                    : outcome->failure->problem)}};
-    failed_run_set(
-        &finding.example.run.headline,
-        sim_format("The folder %s is not synced", posix->run->folder));
+                outcome->failure->id.headline[0] != '\0'
+                    ? outcome->failure->id.headline
+                    : outcome->failure->id.problem)}};
+    struct failed_run *run = &finding.example.run;
+    snprintf(run->id.headline, sizeof run->id.headline,
+             "The folder %s is not synced", posix->run->folder);
+    diagnosis_clear(&run->diagnosis); /* It is about the harm. */
     failure_read(&finding.id, "expectation", "", "/expect/keeps_rules",
                  RULE_FOLDER_SYNCED);
     finding.is_allowed = failure_is_allowed(&finding.id, &test->request.allow);

@@ -193,7 +193,7 @@ void test_take_run(struct test *test, const struct test_source *source,
     test->largest_batch = sim_max(test->largest_batch, outcome->largest_batch);
     verdict->runs[topic]++;
     verdict->scope.rules_off |= outcome->rules_off;
-    implementation_join_guesses(&verdict->guesses, &outcome->guesses);
+    program_join_guesses(&verdict->guesses, &outcome->guesses);
     if (kind != TOPIC_FOLLOW_UP) {
         note_for_reference(test, source, outcome);
         verdict->digest += hash_of(source->name, outcome);

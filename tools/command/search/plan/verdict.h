@@ -15,7 +15,7 @@
 #define TOOLS_TEST_VERDICT_H
 
 #include "tools/command/host/program/lines.h"
-#include "tools/command/report/field_rows.h"
+#include "tools/command/report/fields/field_rows.h"
 #include "tools/command/report/files.h"
 #include "tools/command/report/property_counts.h"
 #include "tools/command/report/run_counts.h"

@@ -95,9 +95,8 @@ static void note(struct compare *compare, const struct plan_batch *batch,
             const char *need = remark_counts_unmet_need(&batch->remarks);
             failed_run_free(&cell->failure);
             cell->failure = outcome_summary(outcome);
-            free(cell->failure.problem);
-            cell->failure.problem =
-                sim_strdup(need != NULL ? need : REMARK_COUNTS_UNDECIDED);
+            failure_set_problem(&cell->failure.id, "%s",
+                                need != NULL ? need : REMARK_COUNTS_UNDECIDED);
         }
     }
     cell->n_worst += end == cell->worst ? 1 : 0;

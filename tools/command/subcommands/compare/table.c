@@ -12,8 +12,9 @@
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/host/program/program.h"
-#include "tools/command/report/field_rows.h"
+#include "tools/command/report/fields/field_rows.h"
 #include "tools/command/report/implementation.h"
+#include "tools/command/report/wording.h"
 #include "tools/command/subcommands/compare/compare.h"
 #include "tools/command/triage/failure/failure.h"
 
@@ -98,7 +99,7 @@ static void add_worst_result(struct sim_text *text,
         }
         break;
     case COMPARE_VIOLATED:
-        sim_text_add(text, "violates %s", failure_titled(id->what).text);
+        sim_text_add(text, "violates %s", failure_title(id->what));
         break;
     case COMPARE_CONTRACT:
         sim_text_put(text, "breaks its contract");
@@ -153,8 +154,7 @@ static uint64_t count_results(const struct compare *compare, uint32_t node,
 static void add_violation_rows(struct grid *grid, const struct compare *compare)
 {
     for (size_t i = 0; i < compare->n_violations; i++) {
-        grid_add(grid, "  %s",
-                 failure_titled(compare->violations[i].what).text);
+        grid_add(grid, "  %s", failure_title(compare->violations[i].what));
         for (uint32_t n = 0; n < compare->options.n_nodes; n++) {
             grid_add(grid, "%" PRIu64, compare->violations[i].count[n]);
         }
@@ -307,7 +307,8 @@ static void print_failure_reasons(const struct compare *compare, uint32_t node,
             any = true;
             grid_add(grid, "%s", input_name(compare->options.scenarios[s]));
             grid_add(grid, "%" PRIu64, cell->first.seed);
-            grid_add(grid, "%s", failure_titled(cell->failure.problem).text);
+            grid_add(grid, "%s",
+                     wording_of_failure(&cell->failure.id, NULL).text);
         }
     }
     if (!any) {

@@ -9,6 +9,7 @@
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/host/program/program.h"
 #include "tools/command/report/features.h"
+#include "tools/command/report/fields/field_rows.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/measure/measure.h"
 
@@ -72,7 +73,7 @@ static void put_failure(struct sim_json_writer *json,
     json_put_if_any(json, "rule", failure->first.id.rule);
     sim_json_put_number(json, "runs", failure->count);
     sim_json_put_seed(json, "seed", failure->first.seed);
-    sim_json_put_text(json, "problem", failure->first.problem);
+    sim_json_put_text(json, "problem", failure->first.id.problem);
     put_and_free(json, "repeat",
                  measure_command(measurement, row, failure->first.seed, false));
     json_put_if_any(json, "saved", failure->first.saved_path);

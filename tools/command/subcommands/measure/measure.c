@@ -124,7 +124,8 @@ static void save(const struct measurement *measurement, const struct row *row,
     struct run_request request = row->request;
     char *folder = folder_of(measurement, row);
     request.failures = folder;
-    run->saved_path = failed_run_save(run, &request, measurement->path, &text);
+    run->saved_path = failed_run_save(run, &request, measurement->path, &text,
+                                      run->id.problem);
     free(folder);
 }
 

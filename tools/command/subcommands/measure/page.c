@@ -9,6 +9,7 @@
 #include "tools/command/cli/embedded.h"
 #include "tools/command/report/html.h"
 #include "tools/command/report/report.h"
+#include "tools/command/report/wording.h"
 #include "tools/command/subcommands/measure/measure.h"
 #include "tools/command/triage/failure/failure.h"
 
@@ -375,7 +376,8 @@ static void put_failures(struct page *page)
             put_row_label(page, row);
             put_text(page, " <span class=\"bad\">",
                      sim_count(failure->count, "run").text, ", the first: ");
-            put_text(page, "", failure_titled(failure->first.problem).text,
+            put_text(page, "",
+                     wording_of_failure(&failure->first.id, NULL).text,
                      "</span></p>");
             put_and_free(
                 page, "<code>",

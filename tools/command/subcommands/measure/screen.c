@@ -9,6 +9,7 @@
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/report/remark_counts.h"
+#include "tools/command/report/wording.h"
 #include "tools/command/subcommands/measure/measure.h"
 #include "tools/command/triage/failure/failure.h"
 
@@ -197,11 +198,11 @@ static void print_failure(const struct measurement *measurement,
                           const struct row_failure *failure, FILE *out)
 {
     char *label = measure_label(measurement, row);
-    print_and_free(sim_format("%s: %s failed like seed %" PRIu64 ": %s", label,
-                              sim_count(failure->count, "run").text,
-                              failure->first.seed,
-                              failure_titled(failure->first.problem).text),
-                   out);
+    print_and_free(
+        sim_format("%s: %s failed like seed %" PRIu64 ": %s", label,
+                   sim_count(failure->count, "run").text, failure->first.seed,
+                   wording_of_failure(&failure->first.id, NULL).text),
+        out);
     fputs("  To reproduce it: ", out);
     print_and_free(
         measure_command(measurement, row, failure->first.seed, false), out);

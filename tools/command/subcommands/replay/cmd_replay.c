@@ -101,7 +101,7 @@ static void print_result(const struct replayer *replaying, const char *path,
 
 static void print_edit_warning(const struct diagnosis *diagnosis)
 {
-    if (diagnosis_warns_of_edit(diagnosis)) {
+    if (diagnosis->warns_of_edit) {
         terminal_wrap(stdout, diagnosis->hint, 2, terminal_width(stdout));
     }
 }

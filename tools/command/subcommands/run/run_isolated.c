@@ -11,6 +11,7 @@
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/screenful.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/report/wording.h"
 #include "tools/command/subcommands/run/run.h"
 #include "tools/command/triage/failure/artifact.h"
 #include "tools/command/triage/failure/failure.h"
@@ -88,9 +89,10 @@ static struct failures *list_failures(const struct run *run,
                                       death,
                                       child_share(sizeof(struct failures))};
     char message[DEATH_TEXT_SIZE];
+    struct failure failure = death->failure;
+    failure_set_problem(&failure, "%s", death_describe(death, message));
     /* Later seeds are not run, and must not seem to have passed. */
-    failures_add(before.failures, &death->failure,
-                 death_describe(death, message),
+    failures_add(before.failures, &failure,
                  run->many_seeds ? NULL : &run->request.allow);
     if (death->hides_failure ||
         (before.failures->items->is_allowed && death->at.step > 1)) {
@@ -108,7 +110,7 @@ static void print_hidden_failures(const struct failures *failures)
     for (size_t i = 1; i < failures->count; i++) {
         printf("Before that, the run has also failed%s: %s\n",
                failures->items[i].is_allowed ? ", which is waived" : "",
-               failure_titled(failures->items[i].text).text);
+               wording_of_failure(&failures->items[i], NULL).text);
     }
 }
 
@@ -136,7 +138,7 @@ static void print_diagnosis(const struct run *run, const struct death *death)
 static void save_and_report_death(struct run *run, const struct death *death,
                                   const struct failures *failures)
 {
-    const struct failure_item *failing = failures_first_failing(failures);
+    const struct failure *failing = failures_first_failing(failures);
     bool is_allowed = failing == NULL;
     const char *path = run->state->path;
     uint64_t seed = run->state->seed;
@@ -177,7 +179,7 @@ static void save_and_report_death(struct run *run, const struct death *death,
             fputs("ALLOWED: died is waived by --allow", stdout);
         } else {
             printf("FAILED: died is waived, but %s is not",
-                   failure_check_name(&failing->id));
+                   failure_check_name(failing));
         }
         report_end_verdict(&run->runner, stdout);
     } else {
@@ -192,8 +194,7 @@ static void save_and_report_death(struct run *run, const struct death *death,
     }
     if (!is_allowed) {
         failure_list_add(run->failures, path, title,
-                         failing == failures->items ? message : failing->text,
-                         repeat);
+                         wording_of_failure(failing, NULL).text, repeat);
     }
     free(repeat);
 }

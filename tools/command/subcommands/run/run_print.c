@@ -20,6 +20,7 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/origin.h"
+#include "tools/command/report/wording.h"
 #include "tools/command/subcommands/run/run.h"
 #include "tools/command/triage/failure/regression.h"
 
@@ -201,12 +202,11 @@ void run_print_report(struct run *run, struct report *report, bool surplus)
     }
     run->state->is_undecided = report_is_undecided(report);
     if (report_exit_code(report) != EXIT_AS_EXPECTED) {
-        char problem[REPORT_PROBLEM_SIZE];
-        report_problem(report, problem);
+        const struct failure failure = report_failure(report);
         failure_list_add(
             run->failures, report->path,
             sim_phrase("seed %" PRIu64, report->outcome->result.seed).text,
-            problem, repeat);
+            wording_of_failure(&failure, report->source).text, repeat);
     }
     free(explain);
     free(repeat);

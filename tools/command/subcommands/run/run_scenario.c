@@ -266,7 +266,7 @@ static void remark_waivers(struct one_run *one)
     const struct sim_run_result *result = &one->outcome.result;
     for (size_t i = 0; i < one->failures->count; i++) {
         /* A sweep counts the runs that waivers end by these remarks. */
-        const struct failure *id = &one->failures->items[i].id;
+        const struct failure *id = &one->failures->items[i];
         if (i == 0 || id->type == FAILURE_EXPECTATION) {
             failure_remark_allowed(id, &one->remarks);
         }
@@ -527,7 +527,7 @@ static struct sim_continuation report_run(struct run *run, struct one_run *one,
     crash_record_own()->is_diagnosing = false;
 
     if (run->junit != NULL || run->many_seeds) {
-        implementation_join_guesses(&run->guesses, program_guesses(type));
+        program_join_guesses(&run->guesses, program_guesses(type));
     }
     if (!report->continues) {
         program_forget_guesses(type);

@@ -369,7 +369,7 @@ static void print_result(const struct shrinker *command)
     const struct repro *result = &shrink->result;
     uint64_t us = wall_clock_us() - command->started_us;
     fprintf(stderr, "%s, seed %" PRIu64 ": %s", command->file, command->seed,
-            failure_titled(shrink->oracle.wanted.what).text);
+            failure_title(shrink->oracle.wanted.what));
     end_line_with_raft_name(command);
     fprintf(stderr, "  %sfrom %s to %" PRIu64 "%s and %s",
             shrink->is_smaller ? "" : "not shrunk: ",

@@ -8,6 +8,7 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/github.h"
 #include "tools/command/cli/output.h"
+#include "tools/command/report/wording.h"
 #include "tools/command/subcommands/sweep/report.h"
 #include "tools/command/triage/failure/failure.h"
 
@@ -52,7 +53,9 @@ static void print_failure_table(const struct sweep_report *report, FILE *out)
         for (size_t k = 0; k < scenario->n_failures && rows < MAX_ROWS; k++) {
             print_cell(out, scenario->path);
             fprintf(out, "| %" PRIu64 " ", scenario->failures[k].seed);
-            print_cell(out, failure_titled(scenario->failures[k].problem).text);
+            print_cell(out, wording_of_failure(&scenario->failures[k].id,
+                                               &scenario->source)
+                                .text);
             print_cell(out, scenario->failures[k].repro_command);
             fputs("|\n", out);
             rows++;
@@ -126,8 +129,8 @@ void sweep_report_to_github(const struct sweep_report *report, FILE *out)
             github_annotate(
                 "error", scenario->path, 0,
                 sim_phrase("raftsim: seed %" PRIu64, failure->seed).text,
-                failure_titled(failure->problem).text, failure->repro_command,
-                out);
+                wording_of_failure(&failure->id, &scenario->source).text,
+                failure->repro_command, out);
         }
     }
     if (github_summary_path() != NULL) {

@@ -120,13 +120,11 @@ static void put_run(struct sim_json_writer *writer,
 {
     sim_json_put_seed(writer, "seed", failure->seed);
     if (failure->id.type != FAILURE_NONE) {
-        sim_json_put_text(writer, "what", failure->id.what);
-        sim_json_put_text(writer, "problem", failure->problem);
+        failure_put(writer, &failure->id, FAILURE_OF_SWEEP);
+        sim_json_put_text(writer, "problem", failure->id.problem);
     }
-    json_put_if_any(writer, "kind", failure_identifier(&failure->id));
-    json_put_if_any(writer, "rule", failure->id.rule);
-    json_put_if_any(writer, "site", failure->id.site);
-    json_put_if_any(writer, "detail", failure->detail);
+    /* A death has its stack in that place, which may be longer. */
+    json_put_if_any(writer, "detail", failure->stack);
     if (failure->hash[0] != '\0') {
         sim_json_put_text(writer, "hash", failure->hash);
         sim_json_put_number(writer, "steps", failure->steps);
@@ -317,13 +315,13 @@ static bool read_run(struct failed_run *run, const cJSON *item, bool fails)
           !json_number(json_member(item, "steps"), &read.steps)))) {
         return false;
     }
-    failure_read_identifier(&read.id, fails ? what : "",
-                            json_text_or_empty(item, "kind"),
-                            rule != NULL ? rule : "");
-    failure_read_site(&read.id, json_text_or_empty(item, "site"));
+    read.id = failure_from_json(item, FAILURE_OF_SWEEP);
+    failure_set_problem(&read.id, "%s", json_text_or_empty(item, "problem"));
+    if (read.id.type == FAILURE_DIED) {
+        read.stack = cJSON_GetStringValue(json_member(item, "detail"));
+        read.id.detail[0] = '\0';
+    }
     snprintf(read.hash, sizeof read.hash, "%s", hash != NULL ? hash : "");
-    read.problem = cJSON_GetStringValue(json_member(item, "problem"));
-    read.detail = cJSON_GetStringValue(json_member(item, "detail"));
     read.repro_command = cJSON_GetStringValue(json_member(item, "repeat"));
     read.last_steps = cJSON_GetStringValue(json_member(item, "last_steps"));
     *run = failed_run_copy(&read);

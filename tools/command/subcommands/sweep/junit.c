@@ -7,6 +7,7 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/report/junit.h"
+#include "tools/command/report/wording.h"
 #include "tools/command/subcommands/sweep/report.h"
 #include "tools/command/triage/causes/findings.h"
 #include "tools/command/triage/causes/known.h"
@@ -18,12 +19,18 @@
     "(--strict)"
 
 /* Appends one failure among those of a test case. */
-static void add_failure(struct sim_text *text, const struct failed_run *failure)
+static void add_failure(struct sim_text *text, const struct failed_run *failure,
+                        const struct scenario_source *source)
 {
     sim_text_add(text, "seed %" PRIu64 ": %s\n", failure->seed,
-                 failure->problem);
-    if (failure->detail[0] != '\0') {
-        sim_text_add(text, "%s\n", failure->detail);
+                 wording_of_failure(&failure->id, source).text);
+    /* The line of these has their message already. */
+    if (failure->id.type != FAILURE_EXPECTATION &&
+        failure->id.type != FAILURE_CONTRACT && failure->id.detail[0] != '\0') {
+        sim_text_add(text, "%s\n", failure->id.detail);
+    }
+    if (failure->stack[0] != '\0') {
+        sim_text_add(text, "%s\n", failure->stack);
     }
     if (failure->last_steps[0] != '\0') {
         sim_text_add(text, "The last steps that led there:\n%s",
@@ -69,7 +76,7 @@ static struct junit_case case_of_scenario(const struct sweep_scenario *scenario,
     if (scenario->n_failures > 0) {
         one.failure = failure_name(&first->id);
         sim_text_add(&one.message, "seed %" PRIu64 ": %s", first->seed,
-                     first->problem);
+                     wording_of_failure(&first->id, &scenario->source).text);
     } else if (is_untested) {
         one.failure = "tested_nothing";
         sim_text_put(&one.message, UNTESTED_MESSAGE);
@@ -83,7 +90,7 @@ static struct junit_case case_of_scenario(const struct sweep_scenario *scenario,
                      scenario->n_failures - 1);
     }
     for (size_t i = 0; i < scenario->n_failures; i++) {
-        add_failure(&one.text, &scenario->failures[i]);
+        add_failure(&one.text, &scenario->failures[i], &scenario->source);
     }
     if (is_untested && scenario->n_failures > 0) {
         sim_text_put(&one.text, "Besides, " UNTESTED_MESSAGE ":\n");
@@ -107,7 +114,7 @@ static struct junit_case case_of_corpus_entry(const struct sweep_kept *kept)
                      kept->run.repro_command);
     } else if (sweep_kept_fails(kept)) {
         one.failure = failure_name(&kept->run.id);
-        add_failure(&one.text, &kept->run);
+        add_failure(&one.text, &kept->run, NULL);
     }
     free(what);
     return one;

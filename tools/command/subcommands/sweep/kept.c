@@ -9,6 +9,7 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/report/wording.h"
 #include "tools/command/triage/failure/failure.h"
 
 /* --- one ------------------------------------------------------------------ */
@@ -49,11 +50,11 @@ char *sweep_kept_text(const struct sweep_kept *kept)
     switch (replay_decide(&kept->replay)) {
     case REPLAY_STATE_STILL_FAILING:
         sim_text_add(&text, "still failing: %s",
-                     failure_titled(kept->run.problem).text);
+                     wording_of_failure(&kept->run.id, NULL).text);
         return text.bytes;
     case REPLAY_STATE_FAILS_OTHERWISE:
         sim_text_add(&text, "fails differently: %s",
-                     failure_titled(kept->run.problem).text);
+                     wording_of_failure(&kept->run.id, NULL).text);
         break;
     case REPLAY_STATE_FIXED:
         sim_text_put(&text, "fixed");

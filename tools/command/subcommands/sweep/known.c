@@ -84,8 +84,11 @@ void sweep_list_late_failures(struct sweep_report *report)
 
         /* A merged report has no more of the run than this. */
         struct failed_run failure = failed_run_copy(&(struct failed_run){
-            run->id, run->seed, .problem = finding->example.text,
-            .repro_command = run->repro_command});
+            .seed = run->seed, .repro_command = run->repro_command});
+        failure_read(&failure.id, run->id.what, run->id.check, run->id.kind,
+                     run->id.rule);
+        failure_read_site(&failure.id, run->id.site);
+        failure_set_problem(&failure.id, "%s", finding->example.text);
         failure.saved_path =
             run->saved_path != NULL ? sim_strdup(run->saved_path) : NULL;
         sweep_scenario_add(scenario, failure);
@@ -124,8 +127,8 @@ static void print_cause(const struct findings *findings,
             sim_count(runs, "run").text);
     if (!cause->is_allowed && !cause->is_skipped) {
         known_print_standing(cause, 4, out);
-        diagnosis_print_blame(&cause->example.diagnosis, out);
-        diagnosis_print_shared(&cause->example.diagnosis, out);
+        diagnosis_print_blame(&cause->example.run.diagnosis, out);
+        diagnosis_print_shared(&cause->example.run.diagnosis, out);
         char *identity = identity_describe(&cause->identity);
         const struct failed_run *run = &cause->example.run;
         fprintf(out, "    Cause: %s\n", identity);

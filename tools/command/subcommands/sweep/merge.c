@@ -6,6 +6,7 @@
 
 #include "sim/base/memory.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/report/wording.h"
 #include "tools/command/subcommands/sweep/report.h"
 #include "tools/command/triage/causes/findings.h"
 #include "tools/command/triage/causes/other_build.h"
@@ -90,7 +91,7 @@ static const char *mismatch(const struct sweep_report *report,
 static void describe(const char *where, const struct failed_run *failure)
 {
     fprintf(stderr, "    %s: %s", where,
-            failure != NULL ? failure_titled(failure->problem).text
+            failure != NULL ? wording_of_failure(&failure->id, NULL).text
                             : "as expected");
     if (failure != NULL && failure->hash[0] != '\0') {
         fprintf(stderr, " (hash %s)", failure->hash);

@@ -159,6 +159,7 @@ static void clear_scenario(struct sweep_scenario *scenario)
     free(scenario->failures);
     remark_counts_clear(&scenario->remarks);
     free(scenario->digests);
+    scenario_source_clear(&scenario->source);
     free(scenario->path);
     free(scenario->shrunk_with);
     ranges_clear(&scenario->seeds_run);

@@ -13,7 +13,7 @@
 #ifndef TOOLS_SWEEP_REPORT_H
 #define TOOLS_SWEEP_REPORT_H
 
-#include "tools/command/report/field_rows.h"
+#include "tools/command/report/fields/field_rows.h"
 #include "tools/command/report/files.h"
 #include "tools/command/report/remark_counts.h"
 #include "tools/command/subcommands/sweep/kept.h"
@@ -21,6 +21,7 @@
 #include "tools/command/triage/causes/baseline.h"
 #include "tools/command/triage/causes/decision.h"
 #include "tools/command/workers/jobs/shards.h"
+#include "tools/command/workers/runner/source.h"
 
 /* The hash (`value`) of how the runs of batch number `batch` ended. */
 struct sweep_digest {
@@ -33,6 +34,8 @@ struct sweep_scenario {
     char *shrunk_with;        /* The --node that it was shrunk with, or NULL. */
     uint32_t machine_version; /* Its label, or 0. It is not in JSON. */
     bool ends_at_rule;        /* Whether it has the key "only_rule". */
+    /* Its file, to name lines. It is all zero in a report that was read. */
+    struct scenario_source source;
     struct ranges seeds_run;  /* Seeds that were run. */
     uint32_t lacks;           /* Wanted SIM_FEATURE_ bits the node lacks. */
     struct failed_run *failures; /* Ordered by seed. */

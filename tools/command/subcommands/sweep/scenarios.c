@@ -29,10 +29,16 @@ static bool may_have_cluster(const struct sim_scenario *scenario)
 static bool read_scenario(struct sweep *sweep, uint32_t i)
 {
     const char *path = sweep->options.scenarios[i];
-    struct input_text *text = &sweep->texts[i];
     struct sweep_scenario *scenario = &sweep->report.scenarios[i];
     scenario->path = sim_strdup(path);
-    text->bytes = run_request_read(&sweep->options.request, path, &text->size);
+    size_t size = 0;
+    char *bytes = input_read(path, &size);
+    if (bytes == NULL) {
+        return false;
+    }
+    scenario->source =
+        scenario_source_of(&sweep->options.request, path, bytes, size);
+    const struct input_text *text = &scenario->source.edited;
     if (text->bytes == NULL) {
         return false;
     }
@@ -67,7 +73,6 @@ bool sweep_init(struct sweep *sweep, const struct sweep_options *options)
     report->scenarios =
         sim_calloc(options->n_scenarios, sizeof *report->scenarios);
     ranges_add(&report->seeds, options->seeds);
-    sweep->texts = sim_calloc(options->n_scenarios, sizeof *sweep->texts);
     for (uint32_t i = 0; i < options->n_scenarios; i++) {
         if (!read_scenario(sweep, i)) {
             return false;
@@ -81,7 +86,8 @@ bool sweep_init(struct sweep *sweep, const struct sweep_options *options)
 void sweep__look_for_changes(struct sweep *sweep)
 {
     for (uint32_t i = 0; i < sweep->options.n_scenarios; i++) {
-        const struct input_text *before = &sweep->texts[i];
+        const struct input_text *before =
+            &sweep->report.scenarios[i].source.edited;
         size_t size = 0;
         char *now = run_request_read(&sweep->options.request,
                                      sweep->options.scenarios[i], &size);
@@ -99,10 +105,6 @@ void sweep__look_for_changes(struct sweep *sweep)
 
 void sweep_free(struct sweep *sweep)
 {
-    for (uint32_t i = 0; i < sweep->options.n_scenarios; i++) {
-        free((char *)sweep->texts[i].bytes);
-    }
-    free(sweep->texts);
     sweep__free_corpus(sweep);
     scratch_clear(&sweep->scratch);
     sweep_report_clear(&sweep->report);

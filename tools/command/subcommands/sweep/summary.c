@@ -8,6 +8,7 @@
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/origin.h"
+#include "tools/command/report/wording.h"
 #include "tools/command/subcommands/sweep/report.h"
 #include "tools/command/triage/failure/duplicates.h"
 #include "tools/command/triage/failure/failure.h"
@@ -44,7 +45,8 @@ void sweep_print_failure(const struct sweep_scenario *scenario,
                          const struct failed_run *failure, FILE *out)
 {
     fprintf(out, "%s, seed %" PRIu64 ": %s\n", input_name(scenario->path),
-            failure->seed, failure_titled(failure->problem).text);
+            failure->seed,
+            wording_of_failure(&failure->id, &scenario->source).text);
 }
 
 static void print_missing_features(uint32_t lacks, FILE *out)

@@ -12,6 +12,7 @@
 #include "tools/command/cli/progress_bar.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/wall_clock.h"
+#include "tools/command/host/program/program.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/triage/causes/file_probe.h"
 #include "tools/command/triage/causes/findings.h"
@@ -47,9 +48,10 @@ static struct input_text text_of(const struct sweeper *sweeper, size_t item,
 {
     struct run_request request = sweeper->sweep->options.request;
     request.continuation = failure->continuation;
-    return run_request_instantiate(&request, sweeper->plan.items[item].path,
-                                   &sweeper->sweep->texts[item], failure->seed,
-                                   failure->draws);
+    return run_request_instantiate(
+        &request, sweeper->plan.items[item].path,
+        &sweeper->sweep->report.scenarios[item].source.edited, failure->seed,
+        failure->draws);
 }
 
 static void save(struct sweeper *sweeper, size_t item,
@@ -58,8 +60,9 @@ static void save(struct sweeper *sweeper, size_t item,
     const struct run_request *request = &sweeper->sweep->options.request;
     struct input_text text = text_of(sweeper, item, failure);
     if (!sweeper->cannot_save) {
-        char *saved = failed_run_save(failure, request,
-                                      sweeper->plan.items[item].path, &text);
+        char *saved =
+            failed_run_save(failure, request, sweeper->plan.items[item].path,
+                            &text, failure->id.problem);
         sweeper->cannot_save = saved == NULL;
         free(saved);
     }
@@ -205,7 +208,7 @@ static void take_failure(struct sweeper *sweeper, size_t item,
         sweep_print_failure(scenario, &failure, options->out);
     }
     if (count == 1 && !is_surplus && failure.id.type == FAILURE_DIED) {
-        fputs(failure.detail, options->out); /* This is the stack. */
+        fputs(failure.stack, options->out);
     }
     sweep_scenario_add(scenario, failure);
 }
@@ -239,8 +242,8 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
     for (size_t i = 0; i < batch->n_outcomes; i++) {
         scenario->lacks |=
             batch->outcomes[i].lacks | batch->outcomes[i].lacks_optional;
-        implementation_join_guesses(&sweep->report.guesses,
-                                    &batch->outcomes[i].guesses);
+        program_join_guesses(&sweep->report.guesses,
+                             &batch->outcomes[i].guesses);
         reference_note_run(sweep->options.reference, &sweep->report.findings,
                            &self->items[batch->item], &batch->outcomes[i]);
         const struct failed_run *failure =

@@ -35,7 +35,6 @@ struct sweep {
     struct sweep_corpus_file *corpus; /* In the order of their names. */
     size_t n_corpus;
     struct sweep_report report;
-    struct input_text *texts; /* The scenarios as they were at the start. */
     bool has_clusters;        /* Whether any run may have several nodes. */
     struct scratch scratch;   /* Temporary files. */
     enum driver_end end;      /* Why the sweep ended. */

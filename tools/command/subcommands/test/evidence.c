@@ -24,7 +24,7 @@
 #include "tools/command/host/load/node.h"
 #include "tools/command/host/program/notes.h"
 #include "tools/command/host/program/program.h"
-#include "tools/command/report/field_rows.h"
+#include "tools/command/report/fields/field_rows.h"
 #include "tools/command/search/plan/plan.h"
 #include "tools/command/search/plan/stage.h"
 #include "tools/command/search/plan/topics.h"
@@ -386,7 +386,7 @@ static void shrink(struct test *test, struct finding_example *example,
 static bool blames_same_place(struct test *test,
                               const struct finding_example *example)
 {
-    const struct diagnosis *own = &example->diagnosis;
+    const struct diagnosis *own = &example->run.diagnosis;
     if (!own->led_there || own->rule == NULL) {
         return false;
     }
@@ -532,7 +532,6 @@ void test_preview(struct test *test, bool may_explain)
     struct finding copy = *first;
     struct finding_example *example = &copy.example;
     example->run = failed_run_copy(&first->example.run);
-    example->diagnosis = failed_run_diagnosis(&example->run);
     example->text = sim_strdup(example->text);
     example->rule = example->rule != NULL ? sim_strdup(example->rule) : NULL;
     test->has_previewed = true;
@@ -553,7 +552,6 @@ void test_preview(struct test *test, bool may_explain)
               stderr);
     }
     failed_run_free(&example->run);
-    diagnosis_clear(&example->diagnosis);
     free(example->text);
     free(example->rule);
 }

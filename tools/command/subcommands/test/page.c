@@ -171,7 +171,7 @@ static void add_cause(struct sim_text *html, const struct test_verdict *verdict,
     if (cause->example.faults != NULL) {
         html_add_text(html, "<p>Faults: ", cause->example.faults, "</p>\n");
     }
-    add_defect_location(html, &cause->example.diagnosis);
+    add_defect_location(html, &cause->example.run.diagnosis);
     add_commands(html, verdict, cause, program);
     sim_text_put(html, "</article>\n");
 }

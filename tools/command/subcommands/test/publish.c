@@ -22,7 +22,7 @@ static void annotate_causes_for_github(const struct test_verdict *verdict,
         char *command = test_next_command(verdict, finding, program);
         const char *title = failure_check_name(&finding->id);
         const struct diagnosis_location *location =
-            diagnosis_guilty_location(&finding->example.diagnosis);
+            diagnosis_guilty_location(&finding->example.run.diagnosis);
         uint64_t line = location != NULL ? location->frames->line : 0;
         const char *file = line > 0 ? location->frames->file : NULL;
         github_annotate("error", file, line, title, finding->example.text,

@@ -205,7 +205,7 @@ void test_print_description(const struct finding *cause, FILE *out)
 {
     const struct finding_example *example = &cause->example;
     /* The text of a stall gets the form of the times in its tables. */
-    char *text = example->diagnosis.clue != NULL
+    char *text = example->run.diagnosis.clue != NULL
                      ? wording_for_screen(example->text, SIM_USUAL_DECIMALS)
                      : sim_strdup(example->text);
     terminal_wrap(out, text, INDENT, terminal_width(out));
@@ -214,7 +214,7 @@ void test_print_description(const struct finding *cause, FILE *out)
 
 const char *test_tables_of(const struct finding *cause)
 {
-    const char *clue = cause->example.diagnosis.clue;
+    const char *clue = cause->example.run.diagnosis.clue;
     /* In the report of an earlier release, the text ends with the clue. */
     return clue != NULL && strstr(cause->example.text, clue) == NULL ? clue
                                                                      : NULL;
@@ -242,7 +242,7 @@ void test_print_cause(const struct test_verdict *verdict,
                       FILE *out)
 {
     const char *rule = cause->example.rule;
-    const struct diagnosis *diagnosis = &cause->example.diagnosis;
+    const struct diagnosis *diagnosis = &cause->example.run.diagnosis;
     struct sim_text text = {0};
     enum test_result result = finding_shown_result(cause);
     uint64_t runs = 0;
@@ -256,9 +256,9 @@ void test_print_cause(const struct test_verdict *verdict,
             result == TEST_DEVIATES ? " from the paper" : "",
             failure_check_name(&cause->id), text.bytes);
     text.size = 0;
-    if (cause->example.run.headline[0] != '\0') {
+    if (cause->example.run.id.headline[0] != '\0') {
         fputs("    ", out);
-        terminal_print(out, TERMINAL_TITLE, cause->example.run.headline);
+        terminal_print(out, TERMINAL_TITLE, cause->example.run.id.headline);
         fputc('\n', out);
     }
     test_print_description(cause, out);

@@ -55,9 +55,9 @@ static struct sim_phrase place_of(const struct finding *cause)
 {
     const struct finding_example *example = &cause->example;
     const struct diagnosis_location *location =
-        diagnosis_first_location(&example->diagnosis);
+        diagnosis_first_location(&example->run.diagnosis);
     if (location != NULL && location->frames->line > 0 &&
-        example->diagnosis.doubt == NULL) {
+        example->run.diagnosis.doubt == NULL) {
         return sim_phrase("%s%s", last_name(location->frames->file),
                           diagnosis_line_suffix(location->frames).text);
     }

@@ -98,20 +98,20 @@ static void print_briefly(const struct screen *screen,
 {
     const struct finding_example *example = &cause->example;
     const struct diagnosis_location *location =
-        diagnosis_first_location(&example->diagnosis);
+        diagnosis_first_location(&example->run.diagnosis);
     print_title(cause, out);
     if (shows_text) {
         test_print_description(cause, out);
         known_print_standing(cause, INDENT, out);
         test_print_waiver(cause, out);
     }
-    if (example->diagnosis.doubt != NULL) {
-        terminal_wrap(out, example->diagnosis.doubt, INDENT,
+    if (example->run.diagnosis.doubt != NULL) {
+        terminal_wrap(out, example->run.diagnosis.doubt, INDENT,
                       terminal_width(out));
     } else if (location != NULL) {
         const struct diagnosis_frame *frame = location->frames;
         fprintf(out, "%*s%s %s%s%s\n", INDENT, "",
-                label_of(&example->diagnosis.statement), frame->file,
+                label_of(&example->run.diagnosis.statement), frame->file,
                 frame->line > 0 ? "" : ", in ",
                 frame->line > 0 ? diagnosis_line_suffix(frame).text
                                 : frame->function);
@@ -233,7 +233,7 @@ static void print_fully(const struct screen *screen,
     known_print_standing(cause, INDENT, out);
     test_print_waiver(cause, out);
     if (source_rows > 0) {
-        test_print_source(&cause->example.diagnosis, source_rows, out);
+        test_print_source(&cause->example.run.diagnosis, source_rows, out);
         test_print_tables(cause, out);
     }
     fputc('\n', out);

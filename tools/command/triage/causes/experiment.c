@@ -177,15 +177,12 @@ static bool may_show(const struct experiment *self,
 static bool shares_source(const struct failed_run *run,
                           const struct finding *finding)
 {
-    struct diagnosis diagnosis = failed_run_diagnosis(run);
     const struct diagnosis_location *there =
-        diagnosis_first_location(&diagnosis);
+        diagnosis_first_location(&run->diagnosis);
     const struct diagnosis_location *here =
-        diagnosis_first_location(&finding->example.diagnosis);
-    bool shares = there != NULL && here != NULL &&
-                  strcmp(there->frames->file, here->frames->file) == 0;
-    diagnosis_clear(&diagnosis);
-    return shares;
+        diagnosis_first_location(&finding->example.run.diagnosis);
+    return there != NULL && here != NULL &&
+           strcmp(there->frames->file, here->frames->file) == 0;
 }
 
 static void compare_identities(const struct failed_run *run,

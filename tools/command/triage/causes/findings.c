@@ -1,6 +1,8 @@
 #include "tools/command/triage/causes/findings.h"
 
 #include <assert.h>
+#include <ctype.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -70,39 +72,35 @@ enum test_result finding_shown_result(const struct finding *finding)
     return finding->is_allowed ? TEST_ALLOWED : finding->result;
 }
 
-static char *sentence_of(const struct failed_run *failure)
+static char *sentence_of(const struct failure *failure)
 {
-    enum failure_type type = failure->id.type;
+    enum failure_type type = failure->type;
     if (type == FAILURE_VIOLATION) {
         return sim_strdup(failure->detail);
     }
     if (type == FAILURE_EXPECTATION) {
-        return sim_format("No property was violated, but %s.", failure->unmet);
+        return sim_format("No property was violated, but %s.", failure->detail);
     }
-    if (failure_is_hang(&failure->id) && !failure_is_slow_run(&failure->id)) {
+    if (failure_is_hang(failure) && !failure_is_slow_run(failure)) {
         return sim_format(
             "The node hangs, or needs a higher RAFTSIM_STEP_SECONDS: %s.",
             failure->problem);
     }
-    if (type == FAILURE_DIED && failure_is_hang(&failure->id)) {
+    if (type == FAILURE_DIED && failure_is_hang(failure)) {
         return sim_format(
             "The node hangs, or needs a longer --max-wall-time: %s.",
             failure->problem);
     }
-    if (type == FAILURE_DIED && leaks_is_site(failure->id.site)) {
+    if (type == FAILURE_DIED && leaks_is_site(failure->site)) {
         return sim_format("%s.", failure->problem);
     }
     if (type == FAILURE_DIED) {
         return sim_format("The node died: %s.", failure->problem);
     }
     if (type == FAILURE_CONTRACT && failure->headline[0] != '\0') {
-        /* It begins with "node 2: ", or it is a sentence about that node. */
-        const char *problem = failure->problem;
-        bool is_sentence =
-            strncmp(problem, "node ", 5) == 0 &&
-            problem[5 + strspn(problem + 5, "0123456789")] == ' ';
-        return is_sentence ? sim_format("N%s.", problem + 1)
-                           : sim_format("On %s.", problem);
+        char *sentence = sim_format("%s.", failure->problem);
+        sentence[0] = (char)toupper((unsigned char)sentence[0]);
+        return sentence;
     }
     return sim_format("The %s %s.",
                       type == FAILURE_CONTRACT ? "node" : "run is",
@@ -121,22 +119,22 @@ struct finding finding_of_run(const struct failed_run *run,
         .runs = sim_calloc(n_topics, sizeof *finding.runs),
         .n_topics = n_topics,
         .example = {.run = failed_run_copy(run),
-                    .diagnosis = failed_run_diagnosis(run),
                     .topic = topic,
                     .scenario = sim_strdup(scenario),
-                    .text = sentence_of(run),
+                    .text = sentence_of(id),
                     .rule = id->rule[0] != '\0' ? sim_strdup(id->rule) : NULL},
         .follow_up.is_over = true,
         .identity = identity_of(run)};
     finding.runs[topic] = 1;
 
+    char *headline = finding.example.run.id.headline;
     if (id->type == FAILURE_NOT_REPEATABLE) { /* Its violation may be chance. */
-        failed_run_set(&finding.example.run.headline,
-                       sim_strdup("Two runs with the same seed differ"));
+        snprintf(headline, sizeof id->headline,
+                 "Two runs with the same seed differ");
     }
     if (finding.result == TEST_UNDECIDED && id->death != DEATH_STOPPED) {
-        failed_run_set(&finding.example.run.headline,
-                       sim_strdup("A flood of messages stopped a run"));
+        snprintf(headline, sizeof id->headline,
+                 "A flood of messages stopped a run");
     }
     if (finding.result == TEST_UNSAFE && run->n_rule_violations > 0) {
         memcpy(finding.first_rule, run->rule_violations[0].rule,
@@ -176,17 +174,18 @@ const char *finding_title(const struct finding *cause)
     if (finding_shown_result(cause) == TEST_ALLOWED) {
         return failure_check_name(&cause->id);
     }
-    if (example->diagnosis.led_there && example->diagnosis.headline != NULL) {
-        return example->diagnosis.headline;
+    if (example->run.diagnosis.led_there &&
+        example->run.diagnosis.headline != NULL) {
+        return example->run.diagnosis.headline;
     }
-    return example->run.headline[0] != '\0' ? example->run.headline
-                                            : failure_check_name(&cause->id);
+    return example->run.id.headline[0] != '\0' ? example->run.id.headline
+                                               : failure_check_name(&cause->id);
 }
 
 bool finding_is_same_harm(const struct finding *a, const struct finding *b)
 {
     return failure_equal(&a->id, &b->id) &&
-           a->example.run.stall == b->example.run.stall;
+           a->example.run.id.stall == b->example.run.id.stall;
 }
 
 bool finding_is_same_cause(const struct finding *a, const struct finding *b)
@@ -217,7 +216,6 @@ void finding_example_free(struct finding_example *example)
     free(example->text);
     free(example->faults);
     free(example->rule);
-    diagnosis_clear(&example->diagnosis);
     free(example->shrunk);
     free(example->page);
 }
@@ -266,8 +264,8 @@ static bool has_same_evidence(const struct finding *a, const struct finding *b)
     return identity_compare(&a->identity, &b->identity) == 0 &&
            identity_compare(&a->former_identity, &b->former_identity) == 0 &&
            a->other.sample == b->other.sample &&
-           a->example.diagnosis.is_untraced ==
-               b->example.diagnosis.is_untraced &&
+           a->example.run.diagnosis.is_untraced ==
+               b->example.run.diagnosis.is_untraced &&
            first->is_survived == second->is_survived &&
            first->examined.is_done == second->examined.is_done &&
            first->examined.comparison == second->examined.comparison;

@@ -12,7 +12,7 @@
 
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/report/field_rows.h"
+#include "tools/command/report/fields/field_rows.h"
 #include "tools/command/report/statistics/rates.h"
 #include "tools/command/triage/causes/other_build.h"
 #include "tools/command/triage/diagnosis/diagnosis.h"
@@ -63,7 +63,7 @@ struct stored_run {
 /* An example is the run that stands for a finding: the shortest one of the
  * easiest scenario. It owns its texts, which are NULL if they are unknown. */
 struct finding_example {
-    struct failed_run run; /* Its seed, its failure and its saved file. */
+    struct failed_run run; /* Its failure, diagnosis and saved file. */
     uint32_t topic;        /* Index of the topic of its run. */
     uint64_t position; /* Its scenario's index in the plan; lower is easier. */
     char *scenario;    /* Name of its scenario. */
@@ -71,7 +71,6 @@ struct finding_example {
     char *faults;      /* Line that names the faults of a composed run. */
     char *rule;        /* Broken rule that led to the failure. */
     char *shrunk, *page; /* Paths of the shrunk scenario and its web page. */
-    struct diagnosis diagnosis; /* The Raft's mistake, and its source lines. */
     struct test_shrinking shrinking;
     struct stored_run stored; /* For an entry of a baseline. */
     const char *file;       /* Borrowed path, if a changed scenario was run. */

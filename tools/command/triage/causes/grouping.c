@@ -19,7 +19,7 @@ static bool fails_check(const struct finding *finding, enum sim_check check)
 static bool stalls_anyway(const struct finding *plain,
                           const struct finding *hard)
 {
-    enum sim_stall_kind kind = plain->example.run.stall;
+    enum sim_stall_kind kind = plain->example.run.id.stall;
     bool is_behind = kind == SIM_STALL_FOLLOWER_BEHIND ||
                      kind == SIM_STALL_OLD_LEADER ||
                      kind == SIM_STALL_KEEPS_EXITING;
@@ -27,7 +27,8 @@ static bool stalls_anyway(const struct finding *plain,
            (fails_check(hard, is_behind ? SIM_CHECK_FOLLOWER_LEFT_BEHIND
                                         : SIM_CHECK_MINORITY_NOT_TOLERATED) ||
             (fails_check(hard, SIM_CHECK_CLIENTS_NOT_SERVED) &&
-             kind != SIM_STALL_UNNAMED && kind == hard->example.run.stall)) &&
+             kind != SIM_STALL_UNNAMED &&
+             kind == hard->example.run.id.stall)) &&
            finding_runs(plain) >= finding_runs(hard);
 }
 
@@ -81,7 +82,7 @@ static const struct diagnosis_location *
 guilty_statement(const struct finding *finding)
 {
     const struct diagnosis_location *location =
-        diagnosis_guilty_location(&finding->example.diagnosis);
+        diagnosis_guilty_location(&finding->example.run.diagnosis);
     return location != NULL && location->frames->line > 0 &&
                    !identity_has(&finding->identity, IDENTITY_CRASH)
                ? location

@@ -8,6 +8,7 @@
 #include "sim/checks/safety/stall_kind.h"
 #include "sim/checks/safety/survivable.h"
 #include "tools/command/cli/json_tree.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/triage/causes/findings.h"
 #include "tools/command/triage/failure/failure.h"
 
@@ -33,7 +34,8 @@ static const struct field finding_fields[] = {
     {"seed", FIELD_SEED, FINDING_AT(example.run.seed), FIELD_REQUIRED},
     {"steps", FIELD_NUMBER, FINDING_AT(example.run.steps), FIELD_REQUIRED},
     {"went_on", FIELD_FLAG, FINDING_AT(example.run.is_survived), FIELD_IF_SET},
-    {"headline", FIELD_LINE, FINDING_AT(example.run.headline), FIELD_IF_SET},
+    {"headline", FIELD_CHARS, FINDING_AT(example.run.id.headline),
+     FIELD_IF_SET},
     {"text", FIELD_LINE, FINDING_AT(example.text), FIELD_REQUIRED},
     {"faults", FIELD_LINE, FINDING_AT(example.faults), FIELD_IF_SET},
     {"repeat", FIELD_LINE, FINDING_AT(example.run.repro_command), FIELD_IF_SET},
@@ -185,9 +187,7 @@ static void put_finding(struct sim_json_writer *json,
     sim_json_open_object(json, NULL);
     sim_json_put_text(json, "result", test_labels[finding->result].name);
     sim_json_put_text(json, "check", failure_check_name(&finding->id));
-    sim_json_put_text(json, "what", finding->id.what);
-    sim_json_put_text(json, "kind", failure_identifier(&finding->id));
-    json_put_if_any(json, "site", finding->id.site);
+    failure_put(json, &finding->id, FAILURE_OF_CAUSE);
     identity_put(json, "identity", &finding->identity);
     json_put_if_any(json, "standing", standing_names[finding->standing]);
     const struct field *rest =
@@ -205,9 +205,9 @@ static void put_finding(struct sim_json_writer *json,
              example->run.continuation.checks);
     put_mask(json, "continue_at", &request_continue_at,
              example->run.continuation.messages);
-    json_put_if_any(json, "stall", sim_stall_kind_name(example->run.stall));
+    json_put_if_any(json, "stall", sim_stall_kind_name(example->run.id.stall));
     rest = field_rows_put(json, rest, finding, "saved");
-    diagnosis_put(json, &example->diagnosis);
+    diagnosis_put(json, &example->run.diagnosis);
     rest = field_rows_put(json, rest, finding, "page");
     if (example->shrinking.steps_before > 0) {
         field_rows_put_object(json, "shrinking", test_shrinking_fields,
@@ -247,14 +247,7 @@ static bool read_finding(struct findings *findings, const cJSON *item,
         .example.run = failed_run_new(),
         .is_traced = true};
     struct finding_example *example = &finding.example;
-    const char *what = json_text_or_empty(item, "what");
-    const char *kind = json_text_or_empty(item, "kind");
-    failure_read_identifier(&finding.id, what, kind, "");
-    if (finding.id.type == FAILURE_EXPECTATION) {
-        failure_read_identifier(&finding.id, what, kind,
-                                json_text_or_empty(item, "rule"));
-    }
-    failure_read_site(&finding.id, json_text_or_empty(item, "site"));
+    finding.id = example->run.id = failure_from_json(item, FAILURE_OF_CAUSE);
     finding.result = test_result_of(&finding.id);
     bool good = field_rows_read(item, finding_fields, &finding) &&
                 finding.id.type != FAILURE_NONE;
@@ -268,16 +261,14 @@ static bool read_finding(struct findings *findings, const cJSON *item,
                                  &finding.runs[topic]);
         example->topic = finding.runs[topic] > 0 ? topic : example->topic;
     }
-    example->run.stall =
-        sim_stall_kind_named(json_text_or_empty(item, "stall"));
-    example->diagnosis = diagnosis_read(item);
-    example->run.id = finding.id;
+    terminal_make_plain(example->run.id.headline, TERMINAL_ONE_LINE);
+    diagnosis_clear(&example->run.diagnosis);
+    example->run.diagnosis = diagnosis_read(item);
     if (json_member(item, "identity") != NULL) {
         good =
             identity_read(&finding.identity, json_member(item, "identity")) &&
             good;
     } else { /* The report is from an earlier release. */
-        failed_run_set_diagnosis(&example->run, &example->diagnosis);
         finding.identity = identity_of(&example->run);
     }
     example->shrinking.is_out_of_time =

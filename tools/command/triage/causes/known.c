@@ -294,13 +294,13 @@ struct strvec known_notes(const struct findings *findings)
     for (size_t i = 0; i < findings->count; i++) {
         const struct finding *finding = &findings->items[i];
         if (finding_is_known(finding) && finding->example.run.is_survived) {
-            add_once(&survived, failure_titled(finding->id.what).text);
+            add_once(&survived, failure_title(finding->id.what));
         }
         if (finding_is_known(finding) && finding->result == TEST_UNSAFE &&
             identity_is_ambiguous(&finding->identity) &&
             !finding->other.is_alike &&
             finding->example.run.examined.comparison != COMPARISON_IDENTICAL) {
-            add_once(&untraced, failure_titled(finding->id.what).text);
+            add_once(&untraced, failure_title(finding->id.what));
         }
         has_other_stall |=
             finding->standing == STANDING_OLD &&
@@ -371,7 +371,7 @@ struct sim_phrase known_share(const struct findings *findings,
 void known_set_location(struct junit_case *one, const struct finding *finding)
 {
     const struct diagnosis_location *location =
-        diagnosis_guilty_location(&finding->example.diagnosis);
+        diagnosis_guilty_location(&finding->example.run.diagnosis);
     if (location != NULL && location->frames->line > 0) {
         one->file = location->frames->file;
         one->line = location->frames->line;

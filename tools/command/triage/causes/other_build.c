@@ -6,7 +6,7 @@
 #include "sim/base/bisect.h"
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "tools/command/report/field_rows.h"
+#include "tools/command/report/fields/field_rows.h"
 #include "tools/command/triage/failure/failure.h"
 
 #define AT(field) FIELD_AT(struct other_build, field)
@@ -64,7 +64,7 @@ static void add_name(struct strvec *names, const char *name)
 
 static struct sim_phrase kind_of(const struct failed_run *stall)
 {
-    return sim_phrase("%s %d", stall->id.check, (int)stall->stall);
+    return sim_phrase("%s %d", stall->id.check, (int)stall->id.stall);
 }
 
 void other_build_note(struct other_build *other, const struct outcome *outcome)

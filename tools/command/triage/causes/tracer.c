@@ -81,12 +81,9 @@ static void take_rerun(struct plan *self, const struct plan_batch *batch,
     }
     failed_run_set(&run->last_steps, sim_strdup(again->last_steps));
     if (reruns->items[batch->item].request.diagnose && same != NULL) {
-        failed_run_set(&run->diagnosis, sim_strdup(again->diagnosis));
+        failed_run_set_diagnosis(run, &again->diagnosis);
     } else if (run->id.type == FAILURE_DIED) {
-        struct diagnosis watched = failed_run_diagnosis(again);
-        diagnosis_copy_shared(&reruns->examples[batch->item]->diagnosis,
-                              &watched);
-        diagnosis_clear(&watched);
+        diagnosis_copy_shared(&run->diagnosis, &again->diagnosis);
     }
 }
 
@@ -219,7 +216,7 @@ static bool needs_diagnosis(const struct tracer *tracer,
 /* A deviation is itself the broken rule, so it needs no path to any harm. */
 static void keep_only_rule(struct finding_example *example)
 {
-    struct diagnosis *diagnosis = &example->diagnosis;
+    struct diagnosis *diagnosis = &example->run.diagnosis;
     if (diagnosis->rule != NULL && example->rule != NULL &&
         strcmp(diagnosis->rule, example->rule) == 0) {
         diagnosis->led_there = true;
@@ -229,13 +226,13 @@ static void keep_only_rule(struct finding_example *example)
     }
 }
 
-/* Takes over the diagnosis that a rerun has left in the example's run. */
+/* Completes the finding from the diagnosis that a rerun has left in the
+ * example's run. */
 static void take_diagnosis(struct finding *finding)
 {
     struct finding_example *example = &finding->example;
-    struct diagnosis *diagnosis = &example->diagnosis;
-    diagnosis_clear(diagnosis);
-    *diagnosis = failed_run_diagnosis(&example->run);
+    const struct diagnosis *diagnosis = &example->run.diagnosis;
+    const struct identity identity = identity_of(&example->run);
     if (finding->result == TEST_DEVIATES) {
         keep_only_rule(example);
     }
@@ -245,7 +242,6 @@ static void take_diagnosis(struct finding *finding)
     }
 
     /* An identity that has been judged stays as it is. */
-    struct identity identity = identity_of(&example->run);
     if (!finding->may_be_old && identity_fits(&finding->identity, &identity)) {
         finding->identity = identity;
     }
@@ -267,8 +263,8 @@ static bool finish_saving(const struct tracer *tracer, struct finding *finding,
     struct input_text text;
     text.bytes = run_request_read(&item.request, item.path, &text.size);
     if (text.bytes != NULL) {
-        failed_run_set(&run->problem, sim_strdup(finding->example.text));
-        run->saved_path = failed_run_save(run, &item.request, item.path, &text);
+        run->saved_path = failed_run_save(run, &item.request, item.path, &text,
+                                          finding->example.text);
     }
     free((char *)text.bytes);
     free((char *)item.path);
@@ -331,7 +327,7 @@ bool tracer_save(const struct tracer *tracer, struct finding *const *findings,
         if (good) {
             struct finding_example *example = &findings[i]->example;
             const struct guilty_place place =
-                guilty_place_of(&example->diagnosis);
+                guilty_place_of(&example->run.diagnosis);
             artifact_add_place(example->run.saved_path, &place);
             artifact_replace_same_cause(&example->run.saved_path);
         }

@@ -105,6 +105,8 @@ struct diagnosis {
     /* Sentences on why the adapter may be the cause instead, or NULL. */
     const char *doubt;
     const char *hint; /* A sentence on how to get the right line, or NULL. */
+    /* The hint is that a source is newer than its build. JSON lacks this. */
+    bool warns_of_edit;
     /* A sentence on the static variables that nodes share, or NULL. */
     const char *shared;
     /* A statement may be guilty, but the build or a limit has kept it hidden.
@@ -142,15 +144,15 @@ bool diagnosis_traces_adapter(const char *node,
 /* Takes over what a repeat of the run has shown about static variables. */
 void diagnosis_copy_shared(struct diagnosis *to, const struct diagnosis *from);
 
-/* Returns whether its hint says that a source is newer than its build. */
-bool diagnosis_warns_of_edit(const struct diagnosis *diagnosis);
-
 /* Reads the member "diagnosis" of a JSON report. It skips invalid parts. */
 struct diagnosis diagnosis_read(const struct cJSON *object);
 
 /* Writes that member, unless the diagnosis is empty. */
 void diagnosis_put(struct sim_json_writer *json,
                    const struct diagnosis *diagnosis);
+
+/* Returns a copy of all that JSON has of it, which the caller clears. */
+struct diagnosis diagnosis_copy(const struct diagnosis *diagnosis);
 
 /* Returns where to look first: at the statement that led to the failure, or
  * else where a thread is stuck. Returns NULL if that line is not known. */

@@ -2,6 +2,7 @@
  * run to the user's source: the statement to blame, the threads that wait or
  * fail, and the nodes' last output. A location is a text with stack frames. */
 #include <cjson/cJSON.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/json_write.h"
@@ -342,4 +343,17 @@ struct diagnosis diagnosis_read(const cJSON *object)
     }
     read_node_outputs(&diagnosis, json_member(object, "printed"));
     return diagnosis;
+}
+
+struct diagnosis diagnosis_copy(const struct diagnosis *diagnosis)
+{
+    struct sim_json_writer json = {.text = NULL};
+    sim_json_open_object(&json, NULL);
+    diagnosis_put(&json, diagnosis);
+    char *text = json_finish(&json);
+    cJSON *object = cJSON_Parse(text);
+    struct diagnosis copy = diagnosis_read(object);
+    cJSON_Delete(object);
+    free(text);
+    return copy;
 }

@@ -180,15 +180,6 @@ static const char *build_of(const struct diagnosis_frame *frame,
     return is_compiled ? node : NULL;
 }
 
-/* No other hint begins with this. */
-#define EDIT_WARNING "Warning: "
-
-bool diagnosis_warns_of_edit(const struct diagnosis *diagnosis)
-{
-    return diagnosis->hint != NULL &&
-           strncmp(diagnosis->hint, EDIT_WARNING, strlen(EDIT_WARNING)) == 0;
-}
-
 /* Returns whether it has warned of one of the location's sources. */
 static bool warn_of_edit(struct diagnosis *diagnosis, const char *node,
                          const struct diagnosis_location *location)
@@ -198,11 +189,12 @@ static bool warn_of_edit(struct diagnosis *diagnosis, const char *node,
         const char *path = build_of(frame, node);
         if (path != NULL && is_newer(frame->file, path)) {
             char *build = folder_shorten(path);
-            char *hint = sim_format(
-                EDIT_WARNING "%s is newer than %s, so these may "
-                             "not be the lines that ran. Build it again.",
-                frame->file, build);
+            char *hint =
+                sim_format("Warning: %s is newer than %s, so these may "
+                           "not be the lines that ran. Build it again.",
+                           frame->file, build);
             diagnosis->hint = diagnosis__copy(&diagnosis->memory, hint);
+            diagnosis->warns_of_edit = true;
             free(hint);
             free(build);
             return true;

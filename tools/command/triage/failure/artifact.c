@@ -97,18 +97,17 @@ static void read_failure(struct sim_json *json, struct artifact *artifact)
 {
     const struct sim_json_value *failure =
         sim_json_member(json, sim_json_top(json), "failure");
-    const char *what = text_of(json, failure, "what");
-    const char *kind = text_of(json, failure, "kind");
     const char *text = text_of(json, failure, "text");
-    const char *check = newer_text_of(json, failure, "check");
-    const char *rule = newer_text_of(json, failure, "rule");
-    const char *site = newer_text_of(json, failure, "site");
     const char *error = newer_text_of(json, failure, "error");
     const char *fingerprint = newer_text_of(json, failure, "fingerprint");
-    if (what != NULL && kind != NULL && site != NULL && text != NULL &&
-        check != NULL && rule != NULL && error != NULL && fingerprint != NULL) {
-        failure_read(&artifact->failure, what, check, kind, rule);
-        failure_read_site(&artifact->failure, site);
+    /* Only this reader knows the positions that an error message needs. */
+    if (text_of(json, failure, "what") != NULL &&
+        text_of(json, failure, "kind") != NULL &&
+        newer_text_of(json, failure, "check") != NULL &&
+        newer_text_of(json, failure, "rule") != NULL &&
+        newer_text_of(json, failure, "site") != NULL && text != NULL &&
+        error != NULL && fingerprint != NULL) {
+        artifact->failure = artifact_read_failure(json);
         migrate_failure(&artifact->failure, artifact->machine_version, text);
         terminal_make_plain(artifact->failure.what, TERMINAL_ONE_LINE);
         artifact->text = plain_copy(text, TERMINAL_LINES);

@@ -131,6 +131,11 @@ bool artifact_recognize(const struct input_text *text);
 bool artifact_parse(const char *path, const struct input_text *text,
                     struct artifact *artifact);
 
+struct sim_json;
+
+/* Returns the member "failure" of an open file, without validating it. */
+struct failure artifact_read_failure(struct sim_json *json);
+
 /* Returns the saved message, or a description in `buffer` (FAILURE_TEXT_SIZE)
  * if there is no message, an expectation failed or the process died. */
 const char *artifact_description(const struct artifact *artifact, char *buffer);

@@ -91,17 +91,14 @@ static char *copy_compact(struct sim_json *json, const char *key)
     return copy;
 }
 
-static void read_failure(struct sim_json *json, struct failure *failure)
+struct failure artifact_read_failure(struct sim_json *json)
 {
     char *text = copy_compact(json, "failure");
     cJSON *tree = text != NULL ? cJSON_Parse(text) : NULL;
-    failure_read(failure, json_text_or_empty(tree, "what"),
-                 json_text_or_empty(tree, "check"),
-                 json_text_or_empty(tree, "kind"),
-                 json_text_or_empty(tree, "rule"));
-    failure_read_site(failure, json_text_or_empty(tree, "site"));
+    struct failure failure = failure_from_json(tree, FAILURE_OF_FILE);
     cJSON_Delete(tree);
     free(text);
+    return failure;
 }
 
 /* The result is all zero for a file that cannot be read. */
@@ -120,7 +117,7 @@ static struct saved read_saved(const char *path)
         saved.hash = copy_string(&json, sim_json_top(&json), "hash");
         saved.scenario = copy_compact(&json, "scenario");
         saved.identity = copy_compact(&json, "identity");
-        read_failure(&json, &saved.failure);
+        saved.failure = artifact_read_failure(&json);
     }
     sim_json_close(&json, NULL);
     free(bytes);

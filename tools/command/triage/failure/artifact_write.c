@@ -221,11 +221,7 @@ static void put_header(struct sim_json_writer *writer, const char *file,
     }
     json_put_if_nonzero(writer, "max_time_us", limits->max_time_us);
     sim_json_open_object(writer, "failure");
-    sim_json_put_text(writer, "what", failure->what);
-    json_put_if_any(writer, "check", failure->check);
-    sim_json_put_text(writer, "kind", failure->kind);
-    json_put_if_any(writer, "rule", failure->rule);
-    json_put_if_any(writer, "site", failure->site);
+    failure_put(writer, failure, FAILURE_OF_FILE);
     json_put_if_any(writer, "error", error);
     if (failure->is_crash) {
         json_put_if_any(writer, "fingerprint",

@@ -1,6 +1,5 @@
 #include "tools/command/triage/failure/failed_run.h"
 
-#include <cjson/cJSON.h>
 #include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,13 +13,8 @@
 
 /* These texts are never NULL. */
 static const size_t texts[] = {
-    offsetof(struct failed_run, problem),
-    offsetof(struct failed_run, headline),
-    offsetof(struct failed_run, detail),
-    offsetof(struct failed_run, unmet),
-    offsetof(struct failed_run, missed),
+    offsetof(struct failed_run, stack),
     offsetof(struct failed_run, last_steps),
-    offsetof(struct failed_run, diagnosis),
     offsetof(struct failed_run, repro_command),
 };
 
@@ -41,7 +35,7 @@ struct strvec failed_run_names(const struct failed_run *run)
     struct strvec names = {0};
     if (run->id.type == FAILURE_EXPECTATION) {
         strvec_add(&names, "%s",
-                   run->id.rule[0] != '\0' ? run->id.rule : run->missed);
+                   run->id.rule[0] != '\0' ? run->id.rule : run->id.pointer);
         return names;
     }
     for (uint32_t i = 0; i < run->n_rule_violations; i++) {
@@ -73,6 +67,7 @@ struct failed_run failed_run_copy(const struct failed_run *run)
 {
     struct failed_run copy = *run;
     copy.saved_path = NULL;
+    copy.diagnosis = diagnosis_copy(&run->diagnosis);
     for (size_t i = 0; i < N_TEXTS; i++) {
         const char *text = *text_at(run, i);
         *text_at(&copy, i) = sim_strdup(text != NULL ? text : "");
@@ -91,18 +86,8 @@ void failed_run_set(char **field, char *text)
 void failed_run_set_diagnosis(struct failed_run *run,
                               const struct diagnosis *diagnosis)
 {
-    struct sim_json_writer json = {.text = NULL};
-    sim_json_open_object(&json, NULL);
-    diagnosis_put(&json, diagnosis);
-    failed_run_set(&run->diagnosis, json_finish(&json));
-}
-
-struct diagnosis failed_run_diagnosis(const struct failed_run *run)
-{
-    cJSON *object = cJSON_Parse(run->diagnosis);
-    struct diagnosis diagnosis = diagnosis_read(object);
-    cJSON_Delete(object);
-    return diagnosis;
+    diagnosis_clear(&run->diagnosis);
+    run->diagnosis = diagnosis_copy(diagnosis);
 }
 
 bool failed_run_same_end(const struct failed_run *a, const struct failed_run *b)
@@ -122,13 +107,10 @@ uint64_t failed_run_fingerprint(const struct failed_run *run)
         return sim_hash_value(&hash);
     }
 
-    struct diagnosis diagnosis = failed_run_diagnosis(run);
-    bool is_known = diagnosis.node != SIM_NONE;
     sim_hash_word(&hash, sim_hash_of(run->id.kind, strlen(run->id.kind)));
-    sim_hash_word(&hash, diagnosis.node);
-    sim_hash_word(&hash, diagnosis.step);
-    diagnosis_clear(&diagnosis);
-    return is_known ? sim_hash_value(&hash) : 0;
+    sim_hash_word(&hash, run->diagnosis.node);
+    sim_hash_word(&hash, run->diagnosis.step);
+    return run->diagnosis.node != SIM_NONE ? sim_hash_value(&hash) : 0;
 }
 
 bool failed_run_ends_early(const struct failed_run *run)
@@ -137,12 +119,27 @@ bool failed_run_ends_early(const struct failed_run *run)
            run->id.type != FAILURE_EXPECTATION;
 }
 
+/* Returns all that a report has of the failure, to be freed. */
+static char *sort_key_of(const struct failure *failure)
+{
+    struct sim_json_writer json = {.text = NULL};
+    sim_json_open_object(&json, NULL);
+    sim_json_put_text(&json, "kind", failure_identifier(failure));
+    sim_json_put_text(&json, "problem", failure->problem);
+    failure_put(&json, failure, FAILURE_OF_SWEEP);
+    return json_finish(&json);
+}
+
 void failed_run_join(struct failed_run *run, const struct failed_run *other)
 {
-    if (strcmp(failure_identifier(&other->id), failure_identifier(&run->id)) <
-        0) {
+    char *key = sort_key_of(&run->id);
+    char *other_key = sort_key_of(&other->id);
+    if (strcmp(other_key, key) < 0) {
         run->id = other->id;
     }
+    free(other_key);
+    free(key);
+
     for (size_t i = 0; i < N_TEXTS; i++) {
         if (strcmp(*text_at(other, i), *text_at(run, i)) < 0) {
             failed_run_set(text_at(run, i), sim_strdup(*text_at(other, i)));
@@ -152,7 +149,7 @@ void failed_run_join(struct failed_run *run, const struct failed_run *other)
 
 char *failed_run_save(const struct failed_run *run,
                       const struct run_request *request, const char *path,
-                      const struct input_text *text)
+                      const struct input_text *text, const char *message)
 {
     struct runner_options limits = {
         .simulation = run_request_simulation(request), .node = request->node};
@@ -160,12 +157,9 @@ char *failed_run_save(const struct failed_run *run,
     if (run->id.death == DEATH_STOPPED) { /* Its replay has to end too. */
         limits.simulation.max_steps = run->steps;
     }
-    struct diagnosis diagnosis = failed_run_diagnosis(run);
-    char *saved_path = artifact_save_unrecorded(
-        request->failures, path, text, run->seed, &limits, &run->id,
-        run->problem, run->last_steps, &diagnosis);
-    diagnosis_clear(&diagnosis);
-    return saved_path;
+    return artifact_save_unrecorded(request->failures, path, text, run->seed,
+                                    &limits, &run->id, message, run->last_steps,
+                                    &run->diagnosis);
 }
 
 char *failed_run_path_in(const struct failed_run *run, const char *folder,
@@ -181,5 +175,6 @@ void failed_run_free(struct failed_run *run)
     for (size_t i = 0; i < N_TEXTS; i++) {
         free(*text_at(run, i));
     }
+    diagnosis_clear(&run->diagnosis);
     free(run->saved_path);
 }

@@ -3,7 +3,6 @@
 #ifndef TOOLS_FAILED_RUN_H
 #define TOOLS_FAILED_RUN_H
 
-#include "sim/checks/safety/stall_kind.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/triage/diagnosis/diagnosis.h"
 #include "tools/command/triage/failure/failure.h"
@@ -47,7 +46,6 @@ struct failed_run {
     int exit_code;            /* The worker's, if it died by exit(). */
     struct rule_violation rule_violations[SIM_MAX_BREACHES];
     uint32_t n_rule_violations;
-    enum sim_stall_kind stall; /* How the cluster was stuck, if it was. */
     struct sim_continuation continuation; /* What it went on after before. */
     bool is_survived;     /* The run went on after this failure too. */
     uint32_t survived_at; /* The bit of its kind of message, or 0 for all. */
@@ -57,13 +55,10 @@ struct failed_run {
      */
     bool is_behind_end;
     struct examined examined;
-    char *problem;       /* One line: "... was violated in step 8". */
-    char *headline;      /* Short title of a violation. */
-    char *detail;        /* A violation, a difference or a stack in full. */
-    char *unmet;         /* Message of the last unmet expectation. */
-    char *missed;        /* JSON pointer of its one missed expectation. */
+    /* That of a death, of --identify or of --diagnose. It is owned. */
+    struct diagnosis diagnosis;
+    char *stack;         /* That diagnosis of a death, as it is printed. */
     char *last_steps;    /* Lines of the trace before a death. */
-    char *diagnosis;     /* That of a death or of --identify, as JSON. */
     char *repro_command; /* Command that reproduces the run. */
     char *saved_path;    /* Path of the saved failure, or NULL. */
 };
@@ -88,10 +83,9 @@ struct failed_run failed_run_copy(const struct failed_run *run);
 /* Frees a run's text `*field`, which then owns `text`. NULL changes nothing. */
 void failed_run_set(char **field, char *text);
 
-/* Store and return `run->diagnosis`. The caller clears what is returned. */
+/* Replaces the run's diagnosis with a copy of this one. */
 void failed_run_set_diagnosis(struct failed_run *run,
                               const struct diagnosis *diagnosis);
-struct diagnosis failed_run_diagnosis(const struct failed_run *run);
 
 /* Returns whether two runs have the same `id.what`, `hash` and `steps`. */
 bool failed_run_same_end(const struct failed_run *a,
@@ -105,8 +99,8 @@ uint64_t failed_run_fingerprint(const struct failed_run *run);
 /* Returns whether the failure ended its run, which so tested nothing more. */
 bool failed_run_ends_early(const struct failed_run *run);
 
-/* Merges `other`, which ended in the same way, into `run`. Where texts differ,
- * it keeps the one that sorts first, so the order of merging is irrelevant. */
+/* Merges `other`, which ended in the same way, into `run`. Where they differ,
+ * it keeps what sorts first, so the order of merging is irrelevant. */
 void failed_run_join(struct failed_run *run, const struct failed_run *other);
 
 /* Saves what is known of the run in the request's folder of failures, for when
@@ -114,7 +108,7 @@ void failed_run_join(struct failed_run *run, const struct failed_run *other);
  * file's path, to be freed, or NULL after printing the reason. */
 char *failed_run_save(const struct failed_run *run,
                       const struct run_request *request, const char *path,
-                      const struct input_text *text);
+                      const struct input_text *text, const char *message);
 
 /* Returns FOLDER/NAME + `ending`, to be freed. NAME is the base name of
  * `run->saved_path`, which must be set. */

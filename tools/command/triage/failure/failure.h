@@ -1,5 +1,8 @@
-/* A failure says what went wrong in a run, so that two can be compared. It does
- * not say where, when or on which node that happened. Its texts are:
+/* The record of one thing that went wrong in a run. It goes unchanged from the
+ * run to the screen, through workers' lines and files (failure_json.c).
+ *
+ * Its first part says what went wrong, so that two can be compared. That does
+ * not say where, when or on which node it happened. Its texts are:
  *
  *   what                       kind
  *   a property's name          the identifier of its check
@@ -25,9 +28,12 @@
 #ifndef TOOLS_FAILURE_H
 #define TOOLS_FAILURE_H
 
+#include <cjson/cJSON.h>
 #include <stdbool.h>
 
+#include "sim/base/json_write.h"
 #include "sim/base/text.h"
+#include "sim/checks/safety/stall_kind.h"
 #include "sim/engine/run/simulation.h"
 #include "tools/command/cli/command.h"
 #include "tools/command/cli/strvec.h"
@@ -37,6 +43,9 @@
 #define FAILURE_CHECK_SIZE 96u
 #define FAILURE_SITE_SIZE 384u
 #define FAILURE_KIND_SIZE 1024u
+#define FAILURE_HEADLINE_SIZE 512u
+#define FAILURE_DETAIL_SIZE 1024u
+#define FAILURE_LINE_SIZE 1280u
 #define FAILURE_TEXT_SIZE (FAILURE_WHAT_SIZE + FAILURE_KIND_SIZE + 2)
 
 enum failure_type {
@@ -83,8 +92,8 @@ struct failure_expectation {
     char within[32];
 };
 
-/* Decide by the enums, the flags and `unmet`. The texts are for files and
- * reports, and only failure_text.c makes or parses them. */
+/* Decide by the enums, the flags and `unmet`. It has no pointers, so that a
+ * child process can fill it in. */
 struct failure {
     enum failure_type type;
     enum failure_death death;     /* DEATH_NONE if its process lives on. */
@@ -97,13 +106,29 @@ struct failure {
     bool is_crash;                /* The node is a program, and has crashed. */
     struct failure_expectation unmet[SIM_MAX_UNMET]; /* Missed expectations. */
     uint32_t n_unmet; /* 0 for other types, or if they are unknown. */
+
+    /* The rest describes one run, and no comparison reads it. Files of earlier
+     * releases lack it, so each field may be empty. */
+    uint64_t step;             /* In which a property was violated. */
+    char pointer[64];          /* JSON pointer of the missed expectation. */
+    enum sim_stall_kind stall; /* How the cluster was stuck, if it was. */
+    bool is_allowed;           /* --allow waives it. See failures.h. */
+    char headline[FAILURE_HEADLINE_SIZE]; /* Its title, for one run. */
+    char detail[FAILURE_DETAIL_SIZE];     /* The check's own message. */
+    /* All of it in one line, for JSON: "election_safety was violated in step
+     * 812". A screen prints wording_of_failure() instead. */
+    char problem[FAILURE_LINE_SIZE];
 };
 
 enum failure_type failure_type_of(const struct sim_run_result *result);
 
 /* Describes one missed expectation. `rule` names the rule of "keeps_rules". */
-void failure_of_miss(struct failure *failure, const char *pointer,
+void failure_of_miss(struct failure *failure, const struct sim_unmet *miss,
                      const char *rule);
+
+/* Sets its `problem` to what printf() would print, which may include that. */
+[[gnu::format(printf, 2, 3)]] void failure_set_problem(struct failure *failure,
+                                                       const char *format, ...);
 
 /* Describes a run that has ended, by the one failure that stands for it. All of
  * them are in failures.h. An interrupted run is not a failure. With
@@ -162,17 +187,15 @@ bool failure_is_allowed(const struct failure *failure,
 void failure_remark_allowed(const struct failure *failure,
                             struct sim_remarks *remarks);
 
-/* Reads a failure from the texts in a file or in a worker's line. */
+/* Makes a failure from the texts that name it. */
 void failure_read(struct failure *failure, const char *what, const char *check,
                   const char *kind, const char *rule);
 
-/* Adds the site from such a source, which may be "". */
-void failure_read_site(struct failure *failure, const char *site);
+/* Sets the enums, the flags and `unmet` from those texts. */
+void failure_classify(struct failure *failure);
 
-/* Like failure_read(), for a report, which has failure_identifier() in place of
- * check and kind. */
-void failure_read_identifier(struct failure *failure, const char *what,
-                             const char *identifier, const char *rule);
+/* Sets its site, which may be "". */
+void failure_read_site(struct failure *failure, const char *site);
 
 /* Returns the JSON pointer of an expectation: "/expect/during/1/leader". */
 struct sim_phrase
@@ -194,13 +217,27 @@ const char *failure_unshrinkable(const struct failure *failure,
  * into `text`, which has FAILURE_TEXT_SIZE bytes, and returns it. */
 const char *failure_print(const struct failure *failure, char *text);
 
-struct failure_words {
-    char text[640];
+/* Files and JSON call a property by its identifier, and screens by its title.
+ * Returns the title for a failure's `what`, or else `what` itself. */
+const char *failure_title(const char *what);
+
+/* --- in JSON (failure_json.c) --------------------------------------------- */
+
+/* How much of a failure an object has. The object's owner adds `problem`,
+ * because the formats have different keys for that. */
+enum failure_form {
+    FAILURE_OF_RUN,   /* All, in the line of a run. */
+    FAILURE_OF_SWEEP, /* All, with failure_identifier() as its "kind". */
+    FAILURE_OF_CAUSE, /* Only "what", such a "kind" and "site". */
+    FAILURE_OF_FILE,  /* The first part, in a saved failure. */
 };
 
-/* Files and JSON call a property by its identifier, and screens by its title.
- * Returns a failure's `what` or its problem as a screen shows it: "Election
- * Safety was violated in step 812". Other failures keep their words. */
-struct failure_words failure_titled(const char *words);
+/* Writes members into the open object. */
+void failure_put(struct sim_json_writer *json, const struct failure *failure,
+                 enum failure_form form);
+
+/* Returns the failure in such an object. A member that is missing or has
+ * another type leaves its field empty. */
+struct failure failure_from_json(const cJSON *object, enum failure_form form);
 
 #endif

@@ -1,5 +1,6 @@
-/* Writes and reads the texts by which files and reports name a failure. */
+/* Makes the record of a failure, with the texts by which files name it. */
 #include <inttypes.h>
+#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -137,6 +138,63 @@ void failure_move_window(struct failure *failure, uint32_t from, uint32_t to)
 
 /* --- writing -------------------------------------------------------------- */
 
+void failure_set_problem(struct failure *failure, const char *format, ...)
+{
+    char problem[sizeof failure->problem];
+    struct sim_text text = sim_text_in(problem, sizeof problem);
+    va_list arguments;
+    va_start(arguments, format);
+    sim_text_add_list(&text, format, arguments);
+    va_end(arguments);
+    memcpy(failure->problem, problem, text.size + 1);
+}
+
+static void describe_miss(struct failure *failure, const struct sim_unmet *miss)
+{
+    snprintf(failure->pointer, sizeof failure->pointer, "%s", miss->pointer);
+    snprintf(failure->detail, sizeof failure->detail, "%s", miss->text);
+    failure_set_problem(failure, "%s: %s", miss->pointer, miss->text);
+}
+
+/* Sets the fields that describe this one run. */
+static void describe_run(struct failure *failure,
+                         const struct sim_run_result *result)
+{
+    if (result->violated || result->verdict == SIM_VERDICT_CONTRACT) {
+        snprintf(failure->headline, sizeof failure->headline, "%s",
+                 result->headline);
+        snprintf(failure->detail, sizeof failure->detail, "%s",
+                 failure_message(result));
+    }
+    switch (failure->type) {
+    case FAILURE_VIOLATION:
+        failure->step = result->violation.step;
+        failure->stall = result->stall;
+        failure_set_problem(failure, "%s was violated in step %" PRIu64,
+                            failure->what, failure->step);
+        break;
+    case FAILURE_CONTRACT:
+        failure_set_problem(
+            failure, "%s%s",
+            result->headline[0] != '\0' ? "" : "broke the contract: ",
+            result->contract);
+        break;
+    case FAILURE_EXPECTATION:
+        describe_miss(failure, failure_unmet(result));
+        break;
+    case FAILURE_STEP_LIMIT:
+    case FAILURE_TIME_LIMIT:
+        failure_set_problem(failure, "undecided, stopped at a limit");
+        break;
+    case FAILURE_NOT_REPEATABLE:
+        failure_set_problem(failure, "not reproducible");
+        break;
+    case FAILURE_NONE:
+    case FAILURE_DIED:
+        break;
+    }
+}
+
 void failure_of(struct failure *failure, const struct sim_run_result *result,
                 bool differs)
 {
@@ -171,16 +229,18 @@ void failure_of(struct failure *failure, const struct sim_run_result *result,
         snprintf(failure->rule, sizeof failure->rule, "%s",
                  result->rule != NULL ? result->rule : "");
     }
+    describe_run(failure, result);
 }
 
-void failure_of_miss(struct failure *failure, const char *pointer,
+void failure_of_miss(struct failure *failure, const struct sim_unmet *miss,
                      const char *rule)
 {
     init_failure(failure, FAILURE_EXPECTATION, type_names[FAILURE_EXPECTATION],
                  "", "");
-    failure->unmet[failure->n_unmet++] = read_pointer(pointer);
+    failure->unmet[failure->n_unmet++] = read_pointer(miss->pointer);
     write_pointers(failure);
     snprintf(failure->rule, sizeof failure->rule, "%s", rule);
+    describe_miss(failure, miss);
 }
 
 void failure_of_death(struct failure *failure, const struct child_end *end)
@@ -214,19 +274,11 @@ const char *failure_print(const struct failure *failure, char *text)
     return text;
 }
 
-struct failure_words failure_titled(const char *words)
+const char *failure_title(const char *what)
 {
-    struct failure_words titled;
-    struct sim_text text = sim_text_in(titled.text, sizeof titled.text);
-    size_t size = strcspn(words, " ");
     enum sim_property property;
-    if (sim_property_named(sim_phrase("%.*s", (int)size, words).text,
-                           &property)) {
-        sim_text_put(&text, sim_property_heading(property));
-        words += size;
-    }
-    sim_text_put(&text, words);
-    return titled;
+    return sim_property_named(what, &property) ? sim_property_heading(property)
+                                               : what;
 }
 
 /* --- reading -------------------------------------------------------------- */
@@ -243,12 +295,20 @@ static enum failure_type type_named(const char *what)
 void failure_read(struct failure *failure, const char *what, const char *check,
                   const char *kind, const char *rule)
 {
-    init_failure(failure, type_named(what), what, check, kind);
+    init_failure(failure, FAILURE_NONE, what, check, kind);
     snprintf(failure->rule, sizeof failure->rule, "%s", rule);
+    failure_classify(failure);
+}
+
+void failure_classify(struct failure *failure)
+{
+    failure->type = type_named(failure->what);
+    failure->is_crash = begins_with(failure->check, PROGRAM_CRASHED);
+    terminal_make_plain(failure->site, TERMINAL_ONE_LINE);
     for (size_t i = 0; i < sizeof death_prefixes / sizeof *death_prefixes;
          i++) {
         if (failure->type == FAILURE_DIED &&
-            begins_with(kind, death_prefixes[i])) {
+            begins_with(failure->kind, death_prefixes[i])) {
             failure->death = (enum failure_death)i;
         }
     }
@@ -261,15 +321,4 @@ void failure_read_site(struct failure *failure, const char *site)
 {
     snprintf(failure->site, sizeof failure->site, "%s", site);
     terminal_make_plain(failure->site, TERMINAL_ONE_LINE);
-}
-
-void failure_read_identifier(struct failure *failure, const char *what,
-                             const char *identifier, const char *rule)
-{
-    size_t size = strlen(what);
-    bool is_check =
-        (strncmp(identifier, what, size) == 0 && identifier[size] == '.') ||
-        sim_check_named(identifier) != SIM_CHECK_COUNT;
-    failure_read(failure, what, is_check ? identifier : "",
-                 is_check ? "" : identifier, rule);
 }

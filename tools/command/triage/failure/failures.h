@@ -18,26 +18,18 @@
 #include "tools/command/triage/failure/failure.h"
 #include "tools/command/workers/runner/runner.h"
 
-#define FAILURES_TEXT_SIZE 512u
-
 /* One of each of the first three kinds, and all of the others. */
 #define FAILURES_MAX (3u + SIM_MAX_UNMET + SIM_MAX_BREACHES)
-
-struct failure_item {
-    struct failure id;
-    char text[FAILURES_TEXT_SIZE]; /* "election_safety was violated in ..." */
-    bool is_allowed;               /* --allow waives it. */
-};
 
 /* It has no pointers, so that a child process can fill it in. */
 struct failures {
     size_t count;
-    struct failure_item items[FAILURES_MAX];
+    struct failure items[FAILURES_MAX];
 };
 
 /* Adds a failure. `allow` has the values of --allow, or is NULL. */
-void failures_add(struct failures *failures, const struct failure *id,
-                  const char *text, const struct strvec *allow);
+void failures_add(struct failures *failures, const struct failure *failure,
+                  const struct strvec *allow);
 
 /* Adds those of a run that has ended. With `differs`, it does not repeat. */
 void failures_add_run(struct failures *failures,
@@ -45,15 +37,10 @@ void failures_add_run(struct failures *failures,
                       const struct strvec *allow);
 
 /* Returns the first that is not waived, or NULL. */
-const struct failure_item *
-failures_first_failing(const struct failures *failures);
+const struct failure *failures_first_failing(const struct failures *failures);
 
 /* Returns the highest exit code of those that are not waived. */
 enum exit_code failures_exit_code(const struct failures *failures);
-
-/* Writes the members "what", "kind", "site", "check" and "rule". */
-void failure_put_members(struct sim_json_writer *json,
-                         const struct failure *failure);
 
 /* Writes the member "failures", unless there is none. */
 void failures_put(struct sim_json_writer *json,

@@ -277,8 +277,9 @@ static void identify_violation(struct identity *identity,
         identity_set(identity, IDENTITY_RULE, run->id.rule);
     } else if (run->id.type == FAILURE_EXPECTATION) {
         identity_set(identity, IDENTITY_CHECK, run->id.kind);
-    } else if (run->stall != SIM_STALL_UNNAMED) {
-        identity_set(identity, IDENTITY_STALL, sim_stall_kind_name(run->stall));
+    } else if (run->id.stall != SIM_STALL_UNNAMED) {
+        identity_set(identity, IDENTITY_STALL,
+                     sim_stall_kind_name(run->id.stall));
     } else {
         identity_set(identity, IDENTITY_CHECK, failure_check_name(&run->id));
     }
@@ -288,7 +289,7 @@ struct identity identity_of(const struct failed_run *run)
 {
     const struct failure *id = &run->id;
     struct identity identity = {0};
-    struct diagnosis diagnosis = failed_run_diagnosis(run);
+    struct diagnosis diagnosis = run->diagnosis; /* It is borrowed. */
     if (id->rule[0] != '\0') { /* The breach is itself the failure. */
         diagnosis.led_there =
             diagnosis.rule != NULL && strcmp(diagnosis.rule, id->rule) == 0;
@@ -301,7 +302,6 @@ struct identity identity_of(const struct failed_run *run)
     } else {
         identify_violation(&identity, run, &diagnosis);
     }
-    diagnosis_clear(&diagnosis);
     return identity;
 }
 
@@ -350,10 +350,9 @@ uint64_t identity_signature(const struct failed_run *run)
 
 char *identity_guilty_statement(const struct failed_run *run)
 {
-    struct diagnosis diagnosis = failed_run_diagnosis(run);
+    const struct diagnosis_statement *statement = &run->diagnosis.statement;
     const struct diagnosis_location *stack =
-        diagnosis.statement.harm.n_frames > 0 ? &diagnosis.statement.harm
-                                              : &diagnosis.statement.location;
+        statement->harm.n_frames > 0 ? &statement->harm : &statement->location;
     struct sim_text text = {0};
     struct identity identity;
     if (stack->n_frames > 0) {
@@ -361,7 +360,6 @@ char *identity_guilty_statement(const struct failed_run *run)
     }
     identity_set(&identity, IDENTITY_STATEMENT, text.bytes);
     free(text.bytes);
-    diagnosis_clear(&diagnosis);
     return sim_strdup(identity.parts[IDENTITY_STATEMENT]);
 }
 

@@ -7,6 +7,7 @@ command_sources += files(
   'duplicates.c',
   'failed_run.c',
   'failure.c',
+  'failure_json.c',
   'failure_text.c',
   'failures.c',
   'guilty_place.c',

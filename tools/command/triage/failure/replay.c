@@ -129,9 +129,8 @@ static void prefer_saved_failure(const struct artifact *artifact,
     struct failures all = {.count = 0};
     failures_add_run(&all, outcome, replay->differs, NULL);
     for (size_t i = 0; i < all.count; i++) {
-        if (replay_end_of(&all.items[i].id, &artifact->failure) ==
-            REPLAY_SAME) {
-            replay->failure = all.items[i].id;
+        if (replay_end_of(&all.items[i], &artifact->failure) == REPLAY_SAME) {
+            replay->failure = all.items[i];
         }
     }
 }

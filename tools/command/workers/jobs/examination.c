@@ -100,7 +100,7 @@ static void take_trace(struct examination *self)
     struct failed_run *failure = self->failure;
     const struct failed_run *again = outcome_find(&self->answer, &failure->id);
     if (again != NULL) {
-        failed_run_set(&failure->diagnosis, sim_strdup(again->diagnosis));
+        failed_run_set_diagnosis(failure, &again->diagnosis);
     }
     /* Without its place, it cannot be told from an old cause. */
     bool is_out_of_time = again == NULL && self->answer.failure != NULL &&
@@ -163,7 +163,7 @@ bool examination_check_load(struct driver *driver,
     const struct failed_run *run = outcome->failure;
     if (run != NULL && run->id.death == DEATH_EXIT &&
         run->exit_code == EXIT_BROKEN && run->id.site[0] == '\0') {
-        driver_give_up(driver, "--against", run->problem);
+        driver_give_up(driver, "--against", run->id.problem);
         return false;
     }
     return true;

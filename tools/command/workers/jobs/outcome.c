@@ -9,7 +9,6 @@
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
-#include "sim/checks/safety/stall_kind.h"
 #include "sim/checks/safety/survivable.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/output.h"
@@ -27,10 +26,6 @@
 
 /* This much of a worker's last line on standard error is quoted. */
 #define LAST_LINE_SIZE 191
-
-/* Longer texts of a failure are cut off. */
-#define LINE_SIZE 512
-#define DETAIL_SIZE 1024
 
 enum failure_type outcome_type(const struct outcome *outcome)
 {
@@ -215,11 +210,6 @@ static void copy_text(const cJSON *object, const char *key, char *text,
     snprintf(text, room, "%s", json_text_or_empty(object, key));
 }
 
-static char *read_text(const cJSON *object, const char *key, int room)
-{
-    return sim_format("%.*s", room - 1, json_text_or_empty(object, key));
-}
-
 static void read_rule_violations(const cJSON *list, struct failed_run *failure)
 {
     JSON_FOR_EACH (item, list) {
@@ -236,98 +226,56 @@ static void read_rule_violations(const cJSON *list, struct failed_run *failure)
     }
 }
 
-static bool read_failure(const cJSON *line, const char *verdict,
-                         struct failed_run *failure)
+static struct failure read_failure(const cJSON *object, const char *problem)
 {
-    const cJSON *violation = json_member(line, "violation");
-    const cJSON *difference = json_member(line, "difference");
-    const cJSON *id = json_member(line, "failure");
-    const char *what = verdict;
-    if (strcmp(verdict, "unexpected") == 0) {
-        what = cJSON_IsObject(violation)
-                   ? json_text_or_empty(violation, "property")
-                   : "expectation";
-    }
-    failure_read(&failure->id, what, json_text_or_empty(id, "check"),
-                 json_text_or_empty(id, "kind"),
-                 json_text_or_empty(id, "rule"));
-    failure_read_site(&failure->id, json_text_or_empty(id, "site"));
-    const cJSON *unmet = json_member(line, "unmet");
-    failed_run_set(&failure->problem, read_text(line, "problem", LINE_SIZE));
-    failed_run_set(&failure->detail,
-                   read_text(difference != NULL ? difference : violation,
-                             "text", DETAIL_SIZE));
-    failed_run_set(
-        &failure->unmet,
-        read_text(cJSON_GetArrayItem(unmet, cJSON_GetArraySize(unmet) - 1),
-                  "text", LINE_SIZE));
-    failed_run_set(&failure->headline,
-                   read_text(cJSON_IsObject(violation) ? violation : line,
-                             "headline", LINE_SIZE));
-    if (failure->id.type == FAILURE_VIOLATION) {
-        failure->stall =
-            sim_stall_kind_named(json_text_or_empty(violation, "stall"));
-    }
-    read_rule_violations(json_member(line, "breaches"), failure);
-    failure->is_survived = cJSON_IsTrue(json_member(line, "continues"));
-    failure->survived_at = sim_message_mask(json_text(line, "continues_at"));
-    if (cJSON_IsTrue(json_member(line, "diagnosed"))) {
-        struct diagnosis diagnosis = diagnosis_read(line);
-        failed_run_set_diagnosis(failure, &diagnosis);
-        diagnosis_clear(&diagnosis);
-    }
-    return failure->id.type != FAILURE_NONE && strlen(what) < FAILURE_WHAT_SIZE;
+    struct failure failure = failure_from_json(object, FAILURE_OF_RUN);
+    failure_set_problem(&failure, "%s", problem);
+    return failure;
 }
 
-/* Returns an item of the list "failures". It shares with `whole`, which stands
- * for the run, all that is about the same. */
-static struct failed_run read_single_failure(const cJSON *line,
-                                             const cJSON *item,
-                                             const struct failed_run *whole)
+/* Reads the failure that stands for the run, and what all its failures share.
+ */
+static void read_failed_run(const cJSON *line, struct failed_run *run)
+{
+    run->id = read_failure(json_member(line, "failure"),
+                           json_text_or_empty(line, "problem"));
+    read_rule_violations(json_member(line, "breaches"), run);
+    run->is_survived = cJSON_IsTrue(json_member(line, "continues"));
+    run->survived_at = sim_message_mask(json_text(line, "continues_at"));
+    if (cJSON_IsTrue(json_member(line, "diagnosed"))) {
+        diagnosis_clear(&run->diagnosis);
+        run->diagnosis = diagnosis_read(line);
+    }
+}
+
+/* Returns the run of `whole`, with another of its failures in that place. */
+static struct failed_run run_with(const struct failed_run *whole,
+                                  const struct failure *failure)
 {
     struct failed_run run = failed_run_copy(whole);
-    failure_read(&run.id, json_text_or_empty(item, "what"),
-                 json_text_or_empty(item, "check"),
-                 json_text_or_empty(item, "kind"),
-                 json_text_or_empty(item, "rule"));
-    failed_run_set(&run.problem, read_text(item, "text", LINE_SIZE));
+    run.id = *failure;
     run.is_survived = false;
     run.is_behind_end = whole->id.type != FAILURE_EXPECTATION;
-    if (run.id.type != FAILURE_EXPECTATION) {
-        const cJSON *violation = json_member(line, "violation");
-        failed_run_set(&run.detail, read_text(violation, "text", DETAIL_SIZE));
-        run.stall =
-            sim_stall_kind_named(json_text_or_empty(violation, "stall"));
-        return run;
-    }
-
-    /* The text has the form "POINTER: SENTENCE". */
-    size_t size = strcspn(run.problem, ":");
-    failed_run_set(&run.missed, sim_format("%.*s", (int)size, run.problem));
-    failed_run_set(&run.unmet, sim_strdup(run.problem + size +
-                                          strspn(run.problem + size, ": ")));
     run.is_secondary =
-        run.is_behind_end || strcmp(run.id.rule, whole->id.rule) != 0;
-    if (run.is_secondary) {
-        run.stall = SIM_STALL_UNNAMED;
-        run.headline[0] = run.detail[0] = run.diagnosis[0] = '\0';
+        failure->type == FAILURE_EXPECTATION &&
+        (run.is_behind_end || strcmp(failure->rule, whole->id.rule) != 0);
+    if (run.is_secondary) { /* The diagnosis is about the other failure. */
+        diagnosis_clear(&run.diagnosis);
     }
     return run;
 }
 
-static void read_single_failures(const cJSON *line, struct outcome *outcome)
+static void read_other_failures(const cJSON *list, struct outcome *outcome)
 {
-    struct failed_run *whole = outcome->failure;
-    const cJSON *list = json_member(line, "failures");
+    const struct failed_run *whole = outcome->failure;
     outcome->is_summary = list != NULL;
     JSON_FOR_EACH (item, list) {
-        struct failed_run run = read_single_failure(line, item, whole);
-        if (outcome->is_summary && failure_equal(&run.id, &whole->id)) {
+        const struct failure failure =
+            read_failure(item, json_text_or_empty(item, "text"));
+        if (outcome->is_summary && failure_equal(&failure, &whole->id)) {
             outcome->is_summary = false;
-            failed_run_set(&whole->missed, sim_strdup(run.missed));
-            failed_run_free(&run);
         } else {
-            add_other(outcome, run);
+            add_other(outcome, run_with(whole, &failure));
         }
     }
 }
@@ -417,10 +365,11 @@ static enum outcome_line read_line(const cJSON *line, struct outcome *outcome,
     }
     outcome->failure = sim_calloc(1, sizeof *outcome->failure);
     *outcome->failure = outcome_summary(outcome);
-    if (!read_failure(line, verdict, outcome->failure)) {
+    read_failed_run(line, outcome->failure);
+    if (outcome->failure->id.type == FAILURE_NONE) {
         return OUTCOME_GARBAGE;
     }
-    read_single_failures(line, outcome);
+    read_other_failures(json_member(line, "failures"), outcome);
     if (json_text(line, "kept") != NULL) {
         outcome->failure->saved_path = sim_strdup(json_text(line, "kept"));
     }
@@ -492,9 +441,11 @@ static void take_post_mortem(struct failed_run *run, const struct death *death)
     death_print_diagnosis(death, detail.file);
 
     run->id = death->failure;
-    failed_run_set(&run->problem, problem.bytes);
-    failed_run_set(&run->detail, output_capture_end(&detail));
-    failed_run_set(&run->headline, sim_strdup(diagnosis->headline));
+    failure_set_problem(&run->id, "%s", problem.bytes);
+    free(problem.bytes);
+    snprintf(run->id.headline, sizeof run->id.headline, "%s",
+             diagnosis->headline);
+    failed_run_set(&run->stack, output_capture_end(&detail));
     failed_run_set_diagnosis(run, diagnosis);
 }
 
@@ -518,7 +469,8 @@ struct outcome outcome_of_death(const struct child_end *end,
         add_last_line(&how, end->complaint);
         clean(how.bytes);
     }
-    failed_run_set(&death->problem, how.bytes);
+    failure_set_problem(&death->id, "%s", how.bytes);
+    free(how.bytes);
     if (end != NULL) {
         struct death found = death_read(end);
         if (found.is_of_adapter) {
@@ -541,26 +493,13 @@ struct outcome outcome_of_stop(const struct crash_record *record,
                false);
     stop->id.death = DEATH_STOPPED;
     stop->steps = sim_max(sim_max(record->run_steps, record->call.step), 1);
-    failed_run_set(&stop->headline, sim_strdup("A run is too long"));
-    failed_run_set(&stop->problem,
-                   sim_format("undecided, stopped by %s while it still made "
-                              "steps; raise that limit, unless --trace shows a "
-                              "flood of messages",
-                              option));
+    snprintf(stop->id.headline, sizeof stop->id.headline, "A run is too long");
+    failure_set_problem(&stop->id,
+                        "undecided, stopped by %s while it still made steps; "
+                        "raise that limit, unless --trace shows a flood of "
+                        "messages",
+                        option);
     return (struct outcome){.failure = stop, .replay.end = REPLAY_INTERRUPTED};
-}
-
-/* Only the repeat of a death has watched the static variables. */
-static void add_shared(struct failed_run *death, const struct child_end *end)
-{
-    struct diagnosis diagnosis = failed_run_diagnosis(death);
-    if (diagnosis.shared == NULL) {
-        crash_add_shared(&diagnosis, end->record);
-        if (diagnosis.shared != NULL) {
-            failed_run_set_diagnosis(death, &diagnosis);
-        }
-    }
-    diagnosis_clear(&diagnosis);
 }
 
 /* Drops a first line that has lost its beginning, and ends the last one. */
@@ -571,7 +510,10 @@ void outcome_add_last_steps(struct failed_run *death,
     const char *newline = strchr(text, '\n');
     bool is_cut = strlen(text) == POOL_COMPLAINT_SIZE && newline != NULL;
     struct sim_text lines = {0};
-    add_shared(death, end);
+    /* Only the repeat of a death has watched the static variables. */
+    if (death->diagnosis.shared == NULL) {
+        crash_add_shared(&death->diagnosis, end->record);
+    }
     sim_text_put(&lines, is_cut ? newline + 1 : text);
     if (lines.size > 0 && lines.bytes[lines.size - 1] != '\n') {
         sim_text_put(&lines, "\n");
@@ -579,8 +521,8 @@ void outcome_add_last_steps(struct failed_run *death,
     clean(lines.bytes);
     failed_run_set(&death->last_steps, lines.bytes);
     if (was_good) {
-        failed_run_set(&death->problem,
-                       sim_format("%s (alone, the seed ended as expected)",
-                                  death->problem));
+        failure_set_problem(&death->id,
+                            "%s (alone, the seed ended as expected)",
+                            death->id.problem);
     }
 }

@@ -8,7 +8,7 @@
 #include "sim/engine/world/sites.h"
 #include "tools/command/host/program/cost.h"
 #include "tools/command/host/program/lines.h"
-#include "tools/command/report/field_rows.h"
+#include "tools/command/report/fields/field_rows.h"
 #include "tools/command/report/property_counts.h"
 #include "tools/command/report/run_counts.h"
 #include "tools/command/triage/failure/failed_run.h"

@@ -47,8 +47,7 @@ static struct test_verdict *finished_verdict(struct planned_test *of,
 static struct finding deviation(const char *topic, const char *scenario)
 {
     struct failed_run run = failed_run_new();
-    failure_read_identifier(&run.id, "expectation", "/expect/keeps_rules",
-                            "one_vote");
+    failure_read(&run.id, "expectation", "", "/expect/keeps_rules", "one_vote");
     struct finding finding =
         finding_of_run(&run, scenario, topic_named(topic), test_n_topics);
     failed_run_free(&run);

@@ -51,7 +51,7 @@ static struct finding finding_of(const struct finding_spec *spec, size_t number)
     struct failed_run run = failed_run_new();
     failure_read(&run.id, sim_property_name(sim_check_property(spec->check)),
                  sim_check_name(spec->check), "", "");
-    run.stall = spec->stall;
+    run.id.stall = spec->stall;
     failed_run_set_diagnosis(&run, &diagnosis);
 
     struct finding finding = finding_of_run(&run, "x", 0, 1);

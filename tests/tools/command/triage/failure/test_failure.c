@@ -1,10 +1,15 @@
 /* Tests struct failure, which says what went wrong in a run: how it is read
  * from the texts of saved files, compared, and waived by --allow. */
+#include <cjson/cJSON.h>
 #include <criterion/criterion.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/json_write.h"
 #include "sim/base/text.h"
+#include "sim/checks/safety/stall_kind.h"
 #include "sim/scenario/keys.h"
+#include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/triage/failure/failure.h"
 
@@ -57,10 +62,9 @@ Test(failure, a_name_waives_only_its_own_checks)
     struct failure term;
     struct failure ended;
     struct strvec names = {0};
-    failure_read_identifier(&term, "snapshot_of_committed",
-                            "snapshot_of_committed.snapshot_has_wrong_term",
-                            "");
-    failure_read_identifier(&ended, "contract", "node.ended", "");
+    failure_read(&term, "snapshot_of_committed",
+                 "snapshot_of_committed.snapshot_has_wrong_term", "", "");
+    failure_read(&ended, "contract", "node.ended", "", "");
     strvec_add(&names, "contract.step_refused_input");
     cr_expect_not(failure_is_allowed(&ended, &names));
     cr_expect_not(failure_is_allowed(&term, &names));
@@ -69,4 +73,59 @@ Test(failure, a_name_waives_only_its_own_checks)
     cr_expect(failure_is_allowed(&ended, &names));
     cr_expect_not(failure_is_allowed(&term, &names));
     strvec_free(&names);
+}
+
+static struct failure through_json(const struct failure *failure,
+                                   enum failure_form form)
+{
+    struct sim_json_writer json = {.text = nullptr};
+    sim_json_open_object(&json, nullptr);
+    failure_put(&json, failure, form);
+    char *text = json_finish(&json);
+    cJSON *object = cJSON_Parse(text);
+    struct failure read = failure_from_json(object, form);
+    cJSON_Delete(object);
+    free(text);
+    return read;
+}
+
+Test(failure, each_form_keeps_what_went_wrong)
+{
+    struct failure all[4];
+    failure_read(&all[0], "progress", "progress.stalled", "progress.stalled",
+                 "");
+    failure_read(&all[1], "contract",
+                 "contract.program_crashed: KeyError in raft.py:120",
+                 "contract.program_crashed", "");
+    failure_read(&all[2], "expectation", "", "/expect/log, /faults/2", "");
+    failure_read(&all[3], "died", "", "killed by SIGSEGV", "");
+    failure_read_site(&all[3], "crash in term_at@log.c:31");
+    for (enum failure_form form = 0; form <= FAILURE_OF_FILE; form++) {
+        for (size_t i = 0; i < sizeof all / sizeof *all; i++) {
+            const struct failure read = through_json(&all[i], form);
+            cr_expect_str_eq(failure_identifier(&read),
+                             failure_identifier(&all[i]));
+            cr_expect_str_eq(read.check, all[i].check);
+            cr_expect_str_eq(read.site, all[i].site);
+            cr_expect_eq(read.type, all[i].type);
+            cr_expect_eq(read.death, all[i].death);
+            cr_expect_eq(read.is_crash, all[i].is_crash);
+            cr_expect_eq(read.n_unmet, all[i].n_unmet);
+        }
+    }
+}
+
+Test(failure, only_runs_and_sweeps_keep_its_circumstances)
+{
+    const struct failure stall = {.what = "progress",
+                                  .step = 812,
+                                  .stall = SIM_STALL_NO_LEADER,
+                                  .detail = "a: \"b\""};
+    for (enum failure_form form = 0; form <= FAILURE_OF_FILE; form++) {
+        const struct failure read = through_json(&stall, form);
+        bool is_kept = form == FAILURE_OF_RUN || form == FAILURE_OF_SWEEP;
+        cr_expect_eq(read.step, is_kept ? stall.step : 0);
+        cr_expect_eq(read.stall, is_kept ? stall.stall : SIM_STALL_UNNAMED);
+        cr_expect_str_eq(read.detail, is_kept ? stall.detail : "");
+    }
 }

@@ -81,4 +81,13 @@ const char *field_rows_mismatch(const struct field *rows, const void *owner,
 /* Merges the fields of `other` into those of `owner`. */
 void field_rows_merge(const struct field *rows, void *owner, const void *other);
 
+/* Returns the name of one bit, or NULL, as sim_feature_name() does. */
+typedef const char *bit_name(uint32_t bit);
+
+/* Writes `bits` as the member `key`, a list of names, without unknown ones. */
+void bit_names_put(struct sim_json_writer *json, const char *key, uint32_t bits,
+                   bit_name *name_of);
+/* Returns the bits of such a list. Unknown names are left out. */
+uint32_t bit_names_read(const cJSON *list, bit_name *name_of);
+
 #endif

@@ -1,4 +1,4 @@
-#include "tools/command/report/field_rows.h"
+#include "tools/command/report/fields/field_rows.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -9,10 +9,32 @@
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "sim/checks/safety/checker.h"
+#include "sim/engine/faults/asks.h"
 #include "sim/engine/run/simulation.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/report/features.h"
-#include "tools/command/report/implementation.h"
+#include "tools/command/host/program/program.h"
+
+void bit_names_put(struct sim_json_writer *json, const char *key, uint32_t bits,
+                   bit_name *name_of)
+{
+    sim_json_open_list(json, key);
+    for (uint32_t bit = 1; bit != 0; bit <<= 1) {
+        if ((bits & bit) != 0) {
+            json_put_if_any(json, NULL, name_of(bit));
+        }
+    }
+    sim_json_close_list(json);
+}
+
+uint32_t bit_names_read(const cJSON *list, bit_name *name_of)
+{
+    uint32_t bits = 0;
+    for (uint32_t bit = 1; bit != 0; bit <<= 1) {
+        const char *name = name_of(bit);
+        bits |= name != NULL && json_list_has(list, name) ? bit : 0;
+    }
+    return bits;
+}
 
 static void *field_of(const struct field *row, const void *owner)
 {
@@ -248,7 +270,7 @@ static void merge_field(const struct field *row, void *field, const void *other)
         break;
     case FIELD_GUESSES:
         assert(row->type == FIELD_STRINGS);
-        implementation_join_guesses(field, other);
+        program_join_guesses(field, other);
         break;
     }
 }

@@ -1,0 +1,1 @@
+command_sources += files('field_rows.c')
