@@ -152,6 +152,11 @@ struct sim_quantity sim_instant(uint64_t us, unsigned decimals)
     return sim_seconds_cut(us + last_digit_us / 2, decimals);
 }
 
+struct sim_quantity sim_time(uint64_t us)
+{
+    return sim_instant(us, SIM_USUAL_DECIMALS);
+}
+
 struct sim_quantity sim_span(uint64_t us)
 {
     return us >= US_PER_S ? exactly(us, US_PER_S, " s")

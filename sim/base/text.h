@@ -52,7 +52,9 @@ struct sim_quantity {
     char text[32];
 };
 
-/* Returns "1.204311 s". */
+/* Returns "1.204311 s". It is for the trace, and for operations whose order
+ * can depend on a microsecond. Other sentences use sim_time() and sim_span().
+ */
 struct sim_quantity sim_seconds(uint64_t us);
 
 /* Returns "1.2 s", cut after 1 to 6 decimals. */
@@ -67,6 +69,9 @@ struct sim_quantity sim_duration(uint64_t us);
 
 /* Returns an instant for a screen: "2.160 s", rounded to 1 to 6 decimals. */
 struct sim_quantity sim_instant(uint64_t us, unsigned decimals);
+
+/* Returns sim_instant() with the usual decimals. */
+struct sim_quantity sim_time(uint64_t us);
 
 /* Returns a length of time for a screen, exactly: "1.5 s" or "0.25 ms". */
 struct sim_quantity sim_span(uint64_t us);

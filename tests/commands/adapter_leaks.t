@@ -32,7 +32,7 @@ Memory that an adapter with ASan leaves after destroy(). `build CODE` runs the c
 
   $ build 'void *lost = malloc(8);'
   $ strictly run s.json --failures f | pick 'leak|^x.c'
-  s.json, seed 1: node 2 leaked memory in step 24 at 0.209387 s: LeakSanitizer found it after destroy() (--node ./l.so)
+  s.json, seed 1: node 2 leaked memory in step 24 at 0.209 s: LeakSanitizer found it after destroy() (--node ./l.so)
   In step 24, node 2 leaks memory that it allocates:
   x.c:5, in extra
   A leak fails a scenario only with ASAN_OPTIONS=detect_leaks=1.

@@ -31,7 +31,7 @@ A command passes only if it has evaluated each expectation and each feature that
 
   $ scenario '"expect": {"no_leaks": true}' >s.json
   $ raftsim run s.json first-election -q --node builtin --junit r.xml
-  s.json: /expect/no_leaks: not checked, because only a program has descriptors and threads
+  s.json: expect.no_leaks (line 1): not checked, because only a program has descriptors and threads
   1 of 2 scenarios as expected, 1 with an unchecked expectation (raftsim's built-in Raft)
   UNDECIDED: a scenario asks for what was not evaluated (raftsim's built-in Raft)
   [1]
@@ -129,12 +129,12 @@ It may do without a default, an optional step, and the keys of a shipped scenari
 
   $ for way in delete append; do
   >   with '"faults": [{"at": "500ms", "propose": {"to": 1, "key": "k", "as": "'$way'"}},
-  >     {"at": "800ms", "read": {"to": 1, "key": "k", "expect_value": ""}}]'; pick propose/as <out
+  >     {"at": "800ms", "read": {"to": 1, "key": "k", "expect_value": ""}}]'; pick propose.as <out
   > done
   NOT TESTED 1
-  /faults/0/propose/as: the scenario needs deletes, which this Raft lacks
+  fault 1, propose.as (line 1): the scenario needs deletes, which this Raft lacks
   NOT TESTED 1
-  /faults/0/propose/as: the scenario needs appends, which this Raft lacks
+  fault 1, propose.as (line 1): the scenario needs appends, which this Raft lacks
 
 ## A wait counts until its answer, unless a window cuts it
 

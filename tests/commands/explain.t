@@ -182,11 +182,11 @@ What would end a statement, or begin markup, is written as a number.
   $ idle='"faults": [{"at": "9ms", "resume": 1}]'
   $ explain "$unmet, $idle" | pick -A 1 ^Remarks
   Remarks:
-  /faults/0: the fault "resume" had no effect: no node that it selected was paused
+  fault 1 (line 1): the fault "resume" had no effect: no node that it selected was paused
   [1]
   $ explain "$idle" | pick -A 1 ^Remarks
   Remarks:
-  /faults/0: the fault "resume" had no effect: no node that it selected was paused
+  fault 1 (line 1): the fault "resume" had no effect: no node that it selected was paused
   [1]
   $ explain "$idle" --json | pick -o '"remarks":\[\{"id":"[a-z_]*","pointer":"[^"]*",'
   "remarks":[{"id":"no_effect","pointer":"/faults/0",

@@ -200,7 +200,7 @@ So it is if the acknowledgement waits for another save, but not if the node stop
   [1]
   $ failing '"saves": "30%"'
   $ raftsim run s.json --node ./my.so | pick 'saves'
-  /faults/0/fail_calls: the scenario needs failed_saves, which this Raft lacks
+  fault 1, fail_calls (line 2): the scenario needs failed_saves, which this Raft lacks
   NOT TESTED: the scenario needs failed_saves, which this Raft lacks (--node ./my.so)
   [1]
 

@@ -115,7 +115,7 @@ Its campaigns depose one leader after the other, and each new leader might need 
   $ large() { raftsim run test/large-values --portable --node "$@" --json --brief --seeds 1..1; }
   $ raft 's/^                request = json.loads(line)/                if len(line) > 1 << 18: return\n&/
   > s/^            self.match = dict.fromkeys(self.peers, 0)/&; self.append("")/'
-  $ large threaded.py --max-virtual-time 15s | pick -o 'ended early: since .* has not advanced' | sed 's/[0-9][0-9.]*/N/g' | uniq
+  $ large threaded.py --max-virtual-time 15s | pick -o 'ended early: since [^"]* has not advanced' | sed 's/[0-9][0-9.]*/N/g' | uniq
   ended early: since N s, node N has received N messages with N KiB, and has not advanced
   [1]
 

@@ -144,7 +144,7 @@ The samples of one run with these faults; a time stands for its tenths of a seco
 ## An expectation that is missed is a failure too
 
   $ measure --vary expect.elections_at_most=1,2 | sed -n '/failed like/,$p'
-  1: 8 runs failed like seed 1: /expect/elections_at_most: expected at most 1 election, saw 2
+  1: 8 runs failed like seed 1: expect.elections_at_most: expected at most 1 election, saw 2
     To reproduce it: raftsim run s.json --seed 1 --set expect.elections_at_most=1
     Saved in: raftsim-failures/s-1.json
   To measure without the scenario's expectations, add --set expect=null.

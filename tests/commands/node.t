@@ -52,8 +52,8 @@ It is the very same run.
 
 The trace is whole, and ends with the input that did it.
 
-  $ input=$(sed -n 's/.*: node \(.\) ended .* at \([0-9.]*\) s: .*/\2] \1 /p' out)
-  $ tail -n 1 t | grep -cF "${input:-none}"
+  $ input=$(sed -n 's/.*: node \(.\) ended .* at \([0-9.]*\) s: .*/\2 \1/p' out)
+  $ tail -n 1 t | tr -d '[]' | awk '{ printf "%.3f %s\n", $1, $2 }' | grep -cxF "${input:-none}"
   1
   $ run crash.json --node $dies --json --trace t >/dev/null
   [3]

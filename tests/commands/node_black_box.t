@@ -129,7 +129,7 @@ A black box shows nothing but the results of its service. complete.py is one wit
 
 ## A run does not count if its faults were over before a write was served (all)
 
-  $ run writes.json '' --set duration=50ms | pick '^/duration'
+  $ run writes.json '' --set duration=50ms | pick '^duration'
   /duration: no write was answered with OK in this time, so no fault met a cluster that was seen to work
 
 ## test passes a correct one, and says what it could not test (all)

@@ -46,8 +46,8 @@ The verdict says what was not checked.
   An acknowledged write was lost
   FAILED: Linearizability was violated
   [1]
-  $ run | unwrap | pick -o 'Reads may be stale, but.* for [0-9.]* s'
-  Reads may be stale, but the client had been asking one node after the other for 2.000 s
+  $ run | unwrap | pick -o 'Reads may be stale, but.* for [0-9.]* m?s'
+  Reads may be stale, but the client had been asking one node after the other for 2 s
   [1]
   $ plant 'stale_read early_reply' -e "$stale" -e '1a"state": true,'; verdict
   An acknowledged write was lost

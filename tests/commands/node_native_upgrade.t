@@ -19,7 +19,7 @@ in another format. `new_format` still reads the old one, and `only_new_format` d
   >   {"at": "10ms", "crash": 1, "for": "1ms"}, {"at": "20ms", "upgrade": 1, "for": "1ms"},
   >   {"at": "30ms", "crash": "all", "for": "1ms"}, {"at": "40ms", "upgrade": "a node", "for": "1ms"},
   >   {"at": "50ms", "upgrade": "a node", "optional": true}]' >script.json
-  $ RAFTSIM_PRINTS=1 run script.json --trace trace | pick 'argument|/faults/4'
+  $ RAFTSIM_PRINTS=1 run script.json --trace trace | pick 'argument|fault 5'
   node 1: argument old
   node 2: argument old
   node 1: argument old

@@ -101,8 +101,8 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
   $ raftsim sweep swarm --node $tick --seeds 1..5 --json r.json 2>/dev/null | pick -o 'not tested.{60}|nemeses.*'
   not tested, because the node lacks them: snapshots, members, witnesses
   nemeses never struck; --strict lists them
-  $ raftsim merge r.json --strict | grep -c 'not tested\|/nemeses/20 '
-  2
+  $ raftsim merge r.json --strict | grep -c 'not tested\|nemesis 21, '
+  1
   [1]
 
 ## One failure and a slow sweep are worded as such
@@ -119,7 +119,7 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
 ## A node that hides its commits is not accused of what it committed as leader
 
   $ raftsim run nodes-1 --rules --node ../build/tests/variants/role-not-shown.so -q
-  */scenarios/nodes-1.json: /expect/commits_at_least: "other_rafts" changes it to 3 (glob)
+  */scenarios/nodes-1.json: expect.commits_at_least: "other_rafts" changes it to 3 (glob)
   1 of 1 scenario as expected (--node ../build/tests/variants/role-not-shown.so)
 
 ## A node without witnesses and priorities has plain voters

@@ -4,7 +4,7 @@ What tested nothing is said, and is a failure with --strict.
 those of one with this script. The exit code is that of --strict.
 
   $ with() { printf '{"description": "x", "duration": "5s", %s}' "$1"; }
-  $ run() { with "$1" | raftsim run --details - --strict | squeeze | sed -n '/^Remarks/,/^$/{/^\//p}'; }
+  $ run() { with "$1" | raftsim run --details - --strict | squeeze | sed -n '/^Remarks/,/^$/{/^[^ R]/p}'; }
   $ steps() { run '"faults": ['"$1"']'"${2:+, $2}"; }
   $ nemesis() { echo '"nemeses": [{"crash": 1, "for": "9ms", '"$1"'}]'; }
 
@@ -145,7 +145,7 @@ One seed may lack a nemesis, but not all.
   $ run "$(nemesis '"every": "1s", "chance": 0')"
   /nemeses/0: left out of this run, by "chance" or --without
   $ with "$(nemesis '"every": "1s", "chance": 0')" >a
-  $ raftsim run a --strict --seeds 1..3 | pick /nemeses
+  $ raftsim run a --strict --seeds 1..3 | pick '^ *nemesis'
   /nemeses/0 (every seed): this nemesis was left out of the run
   [1]
   $ with "$(nemesis '"every": "1s", "chance": "50%"')" >a
@@ -205,15 +205,15 @@ Some seeds have to transfer leadership, so that step is needed, and no remark na
 
   $ with '"nemeses": [{"every": "20s", "crash": 1}], "faults": [{"at": "2s", "transfer": 1}]' >a.json
   $ sweep() { raftsim sweep a.json -j 2 --seeds 1..60 "$@" 2>/dev/null; }
-  $ sweep --json all | pick /nemeses
+  $ sweep --json all | pick '^ *nemesis'
   /nemeses/0 (every seed): the nemesis "crash" never struck: its first turn would have come after its end
-  $ sweep --strict | pick 'FAILED|/faults/0'
+  $ sweep --strict | pick 'FAILED|fault 1'
   FAILED: a part of a scenario tested nothing, or not what it seems to (--strict) (raftsim's built-in Raft)
   [1]
-  $ sweep --strict -q | pick -o '/nemeses/0 \(every seed\)'
+  $ sweep --strict -q | pick -o 'nemesis 1.*, in every seed'
   /nemeses/0 (every seed)
   [1]
-  $ raftsim merge all --strict | pick -o '/nemeses/0 \(every seed\)'
+  $ raftsim merge all --strict | pick -o 'nemesis 1.*, in every seed'
   /nemeses/0 (every seed)
   [1]
   $ for i in 1 2 3; do sweep --shard $i/3 --json $i >/dev/null; done

@@ -31,6 +31,9 @@ What becomes of a scripted request: "once", "expect_committed" and "expect_value
   "pointer":"/faults/0/propose/expect_committed"
   "pointer":"/faults/2/propose/expect_committed"
   "pointer":"/faults/3/read/expect_value"
+  "pointer":"/faults/2/propose/expect_committed"
+  "pointer":"/faults/2/propose/expect_committed"
+  "pointer":"/faults/3/read/expect_value"
   [1]
 
 ## A write that must be committed fails if it is lost, or refused
@@ -100,7 +103,7 @@ The leader crashes after the followers have got the entry.
 
   $ scenario '"faults": [{"at": "500ms", "read": {"to": 1, "key": "a\n::error::b is a long key", "expect_value": "c"}}]' >s.json
   $ raftsim sweep s.json --seeds 1..1 2>&1 | pick error | sed -n 1p
-  s.json, seed 1: /faults/0/read/expect_value: read a?::error::b is ...: expected "c", saw no value
+  s.json, seed 1: fault 1, read.expect_value (line 1): read a?::error::b is ...: expected "c", saw no value
   [1]
 
 ## A violation leaves a request without a result unchecked

@@ -125,9 +125,9 @@ is. On this kind of socket, each write is a message.
   $ good --seeds 3..5 --json | wc -l
   3
   $ unmet --seeds 3..5 | pick -o '^standard input, seed .*expected at least|.* as expected|To reproduce.*'
-  standard input, seed 3: /expect/commits_at_least: expected at least
-  standard input, seed 4: /expect/commits_at_least: expected at least
-  standard input, seed 5: /expect/commits_at_least: expected at least
+  standard input, seed 3: expect.commits_at_least (line 1): expected at least
+  standard input, seed 4: expect.commits_at_least (line 1): expected at least
+  standard input, seed 5: expect.commits_at_least (line 1): expected at least
   0 of 3 runs as expected
   To reproduce the first failure with the same input: raftsim run - --seed 3
   [1]
@@ -159,10 +159,10 @@ is. On this kind of socket, each write is a message.
   [1]
   $ good --seeds 3..5 --until-failure 2>/dev/null
   3 of 3 runs as expected (raftsim's built-in Raft)
-  $ unmet --until-failure --seed 8 | pick -o '^standard input, seed [0-9]+: /'
+  $ unmet --until-failure --seed 8 | pick -o '^standard input, seed [0-9]+: expect'
   standard input, seed 8: /
   [1]
-  $ unmet --until-failure | pick -o '^standard input, seed [0-9]+: /'
+  $ unmet --until-failure | pick -o '^standard input, seed [0-9]+: expect'
   standard input, seed 1: /
   [1]
 

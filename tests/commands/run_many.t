@@ -47,7 +47,7 @@ In the order of names, and only what may be a scenario.
 This run ends before any answer.
 
   $ echo '{"description": "x", "duration": "50ms", "expect": {"progress_within": "never"}}' |
-  > run - --details | pick -o '^session - - - 0\.0'
+  > run - --details | pick -o '^session - - - [0-9.]+ ms'
   session - - - 0.0
 
 ## It names what failed at the end, with the command that shows it again
@@ -56,7 +56,7 @@ This run ends before any answer.
   $ run good.json unmet.json bad.json no.json good.json 2>/dev/null |
   > sed -n '/^Failures:/,$ { s/\(expected at least\) .*/\1 .../; s/^$/./; p; }'
   Failures:
-    unmet.json, seed 1: /expect/commits_at_least: expected at least ...
+    unmet.json, seed 1: expect.commits_at_least (line 1): expected at least ...
       raftsim run unmet.json --seed 1
     bad.json: not valid
       raftsim check bad.json
@@ -75,7 +75,7 @@ This run ends before any answer.
   0
   [1]
   $ export GITHUB_ACTIONS=true
-  $ run good.json unmet.json | pick -o '/unmet.json,title=.*::/expect/'
+  $ run good.json unmet.json | pick -o '/unmet.json,title=.*::expect'
   /unmet.json,title=raftsim%3A seed 1::/expect/
   [1]
   $ run no.json 2>/dev/null | pick ^::error

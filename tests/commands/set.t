@@ -139,7 +139,7 @@ The part of the scenario that a setting leads to, as a saved failure holds it.
   [1]
   $ raftsim shrink good.json "$@" --time 10m -j 1 2>/dev/null | pick -o '"elections_at_most": 0'
   "elections_at_most": 0
-  $ raftsim compare good.json --node builtin --seeds 1..1 "$@" | pick -o '^good.json[^/]*/expect/[a-z_]*'
+  $ raftsim compare good.json --node builtin --seeds 1..1 "$@" | pick -o '^good.json.* expect[.][a-z_]*'
   good.json misses /expect/elections_at_most
   good.json 1 /expect/elections_at_most
   $ for command in 'sweep good.json --seeds 1..1' 'explain good.json' 'shrink good.json' \

@@ -77,7 +77,7 @@
   To explain the first failure: raftsim explain raftsim-failures/some-14.json
   FAILED: 8 of 200 runs (raftsim's built-in Raft)
   [1]
-  $ grep -c 'some.json, seed [0-9]*: /expect/commits_at_least: expected at least 43 commits, saw' out
+  $ grep -c 'some.json, seed [0-9]*: expect.commits_at_least (line 1): expected at least 43 commits, saw' out
   8
   $ sweep some.json --seeds 1..100 -f d >/dev/null; ls d | wc -l
   8

@@ -23,8 +23,8 @@ As if the code had changed: a failure is gone, or another one, or another run co
   some-21.json
   some-36.json
   $ sweep good.json --seeds 1..2 --corpus c | pick '^corpus, some-(14|21)'
-  corpus, some-14.json: still failing: /expect/commits_at_least: expected at least 43 commits, saw 42; commit 43 came at 1.005834 s, 0.005834 s too late, when the run was continued after its end
-  corpus, some-21.json: still failing: /expect/commits_at_least: expected at least 43 commits, saw 42; commit 43 came at 1.007193 s, 0.007193 s too late, when the run was continued after its end
+  corpus, some-14.json: still failing: expect.commits_at_least: expected at least 43 commits, saw 42; commit 43 came at 1.006 s, 5.834 ms too late, when the run was continued after its end
+  corpus, some-21.json: still failing: expect.commits_at_least: expected at least 43 commits, saw 42; commit 43 came at 1.007 s, 7.193 ms too late, when the run was continued after its end
   [1]
   $ again | pick -A 2 '^corpus: '
   corpus: 3 kept failures replayed: 3 still failing; 3 of them fail

@@ -52,9 +52,9 @@ time, because readers calculate with it.
       <testcase classname="raftsim.sweep" name="good.json" time="0"/>
     </testsuite>
   </testsuites>
-  $ junit some.json good.json --seeds 1..25 | pick -o '<testcase [^>]*>|<failure .* message="seed 14: /expect/'
+  $ junit some.json good.json --seeds 1..25 | pick -o '<testcase [^>]*>|<failure .* message="seed 14: expect'
   <testcase classname="raftsim.sweep" name="some.json" time="0">
-  <failure type="expectation" message="seed 14: /expect/
+  <failure type="expectation" message="seed 14: expect
   <testcase classname="raftsim.sweep" name="good.json" time="0"/>
   [1]
   $ junit some.json --seeds 14..14 | pick '^To reproduce'
@@ -78,7 +78,7 @@ time, because readers calculate with it.
   $ junit --strict | pick '<(testsuite|testcase|failure) '
   <testsuite name="sweep" tests="1" failures="1" errors="0" skipped="0" time="0">
   <testcase classname="raftsim.sweep" name="idle.json" time="0">
-  <failure type="tested_nothing" message="a part of the scenario tested nothing, or not what it seems to (--strict)"> /faults/0 (every seed): the fault &quot;resume&quot; had no effect: no node that it selected was paused
+  <failure type="tested_nothing" message="a part of the scenario tested nothing, or not what it seems to (--strict)"> fault 1 (line 1), in every seed: the fault &quot;resume&quot; had no effect: no node that it selected was paused
   [1]
   $ junit --json r | grep -c '<failure'
   0
@@ -129,8 +129,8 @@ Its runner removes the workspace only from absolute paths.
 
   $ here=$(pwd -P); mkdir d
   $ (cd d; sweep ../some.json --seeds 14..14) | sed "s|file=$here/|file=WORKSPACE/|" |
-  > pick -o '^::error.*::/expect'
-  ::error file=WORKSPACE/some.json,title=raftsim%3A seed 14::/expect
+  > pick -o '^::error.*::expect'
+  ::error file=WORKSPACE/some.json,title=raftsim%3A seed 14::expect
   [1]
 
 ## GitHub gets a summary (all)
@@ -144,7 +144,7 @@ It adds to what earlier steps wrote.
   |
   | ```
   | some.json: 28 of 30 seeds as expected (1 to 30)
-  $ pick -o '^\| some.json \| 14 \| /expect/commits_at_least: ' <s
+  $ pick -o '^\| some.json \| 14 \| expect.commits' <s
   | some.json | 14 | /expect/commits_at_least:
   $ rm s; sweep some.json --seeds 14..14 >/dev/null; pick -A 1 mermaid <s
   ```mermaid

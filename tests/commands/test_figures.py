@@ -85,9 +85,9 @@ class Outages(Folder):
                 self.assertGreaterEqual(run["unrecovered"], 1)
                 self.assertEqual(run["unrecovered_us"], 8_000_000)
                 summary = self.raftsim("run", "s.json", "--details")
-                self.assertIn("not recovered after 8.0", summary)
+                self.assertIn("not recovered after 8 s", summary)
                 table = self.raftsim("compare", "s.json", "--node", "builtin")
-                self.assertRegex(table, "longest time.* not recovered after 8.000 s")
+                self.assertRegex(table, "longest time.* not recovered after 8 s")
 
     def test_a_cluster_that_serves_or_has_no_work_has_none(self):
         for clients in 3, 0:

@@ -45,7 +45,7 @@ says so, and the time by its monotonic clock. With FRAGILE, it crashes if that g
   >   {"at": "500ms", "clock": {"nodes": "all", "jump": "1s", "only_time_of_day": true}}]' >moved.json
   $ steps() { raftsim run "$1" --trace - | pick '^\[.*\] [1-3] '; }
   $ cmp <(steps plain.json) <(steps moved.json)
-  $ raftsim run moved.json --strict --details | pick '^ */faults'
+  $ raftsim run moved.json --strict --details | pick '^ *fault [0-9]'
   /faults/0: the fault "clock" had no effect: this implementation does not have a time of day
   /faults/1: the fault "clock" had no effect: this implementation does not have a time of day
   [1]

@@ -268,7 +268,7 @@ A cluster that is too slow without its first leader still fails.
   $ scenario '"duration": "10ms", "faults": [{"at": "0s", "crash": "leader", "optional": true}],
   >   "expect": {"despite_faults": true, "progress_within": "never"}' >never.json
   $ raftsim run never.json --details | pick -o '^virtual time [0-9.]*|^UNDECIDED'
-  virtual time 0.010000
+  virtual time 0.010
   UNDECIDED
   [1]
 

@@ -11,7 +11,7 @@ What was asked for is evaluated, or the result names it. test_accounts.py draws 
   elections_at_most 9 2 met
   progress_within 1 s
   AS EXPECTED
-  $ raftsim run s.json --json | pick -o 'the [0-9.]* s with faults do not count'
+  $ raftsim run s.json --json | pick -o 'the [0-9.]* ms with faults do not count'
   the 0.600 s with faults do not count
 
 ## The time before a nemesis ends is not called time with faults
@@ -29,13 +29,13 @@ What was asked for is evaluated, or the result names it. test_accounts.py draws 
   FAILED
   [1]
   $ raftsim sweep s.json --portable --seeds 1..2 2>&1 | pick 'elections_at_most'
-  s.json: /expect/elections_at_most was not checked in 2 runs, because --portable drops it
+  s.json: expect.elections_at_most was not checked in 2 runs, because --portable drops it
 
 ## A limit that ends the requests after the run is named
 
   $ scenario '"expect": {"keeps_promises": true}' >s.json
   $ steps=$(raftsim run s.json --json | python3 -c 'import json, sys; print(json.load(sys.stdin)["steps"])')
-  $ raftsim run s.json -q --max-steps $((steps + 50)) | pick -o 'keeps_promises: not checked, because the limit on steps'
+  $ raftsim run s.json -q --max-steps $((steps + 50)) | pick -o 'keeps_promises.*: not checked, because the limit on steps'
   keeps_promises: not checked, because the limit on steps
   [1]
 
@@ -226,10 +226,10 @@ So does a rise.
 ## Many seeds, -q and JUnit also name what was not checked
 
   $ scenario '"faults": [{"when": {"term_reached": 50}, "crash": "leader"}], "expect": {"terms_at_most": 9}' >s.json
-  $ raftsim run s.json --portable -q --node builtin --junit r.xml | pick -o '/faults/0|/expect/terms_at_most: not checked'
+  $ raftsim run s.json --portable -q --node builtin --junit r.xml | pick -o 'fault 1|expect.terms_at_most.*: not checked'
   /faults/0
   /expect/terms_at_most: not checked
-  $ raftsim sweep s.json --portable --seeds 1..2 --junit s.xml 2>&1 | pick -o '/faults/0, in 2 runs'
+  $ raftsim sweep s.json --portable --seeds 1..2 --junit s.xml 2>&1 | pick -o 'fault 1.*, in 2 runs'
   /faults/0, in 2 runs
   $ grep -c terms_at_most r.xml s.xml
   r.xml:1
@@ -237,7 +237,7 @@ So does a rise.
   $ raftsim run first-election --seeds 1..2 --no-checks | pick -o 'CHECKS WERE OFF'
   CHECKS WERE OFF
   $ scenario '"faults": [{"at": "500ms", "crash": "a follower"}], "network": {"drop": {"one_of": ["0%", "3%"]}}, "expect": {"despite_faults": true}' >s.json
-  $ raftsim sweep s.json --seeds 1..10 2>&1 | pick -o 'despite_faults was not checked in [1-9] runs'
+  $ raftsim sweep s.json --seeds 1..10 2>&1 | pick -o 'despite_faults.* was not checked in [1-9] runs'
   despite_faults was not checked in ? runs (glob)
 
 ## A test does not pass if no run could check an expectation of --set (all)

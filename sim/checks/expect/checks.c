@@ -121,7 +121,7 @@ static void check_leader_within(struct sim_expect_tracker *tracker,
                         .due_us = due_us < end_us ? due_us : end_us};
     struct sim_symptom symptom = {.kind = SIM_SYMPTOM_FEW_ELECTIONS,
                                   .time.until_us = late.due_us};
-    struct sim_quantity wanted = sim_duration(window->leader_within_us);
+    struct sim_quantity wanted = sim_span(window->leader_within_us);
     if (!state->had_leader) {
         expect__note(tracker, state, "/leader_within", symptom, &late,
                      "expected a leader within %s, saw none", wanted.text);
@@ -130,9 +130,9 @@ static void check_leader_within(struct sim_expect_tracker *tracker,
             tracker, state, "/leader_within", symptom, NULL,
             "expected a leader within %s, saw the first after %s: node %u, at "
             "%s",
-            wanted.text, sim_duration(state->leader_after_us).text,
+            wanted.text, sim_span(state->leader_after_us).text,
             state->first_leader,
-            expect__seconds(window->from_us + state->leader_after_us).text);
+            sim_time(window->from_us + state->leader_after_us).text);
     }
 }
 
@@ -150,7 +150,7 @@ static void check_new_leader(struct sim_expect_tracker *tracker,
         .due_us = from_us + within_us < end_us ? from_us + within_us : end_us};
     struct sim_symptom symptom = {.kind = SIM_SYMPTOM_FEW_ELECTIONS,
                                   .time.until_us = late.due_us};
-    struct sim_quantity wanted = sim_duration(within_us);
+    struct sim_quantity wanted = sim_span(within_us);
     if (state->awaits_election) {
         expect__note(tracker, state, "/new_leader_within", symptom, &late,
                      "expected a new leader within %s, but none was elected",
@@ -159,9 +159,9 @@ static void check_new_leader(struct sim_expect_tracker *tracker,
         expect__note(tracker, state, "/new_leader_within", symptom, NULL,
                      "expected a new leader within %s, saw the first after %s: "
                      "node %u, at %s",
-                     wanted.text, sim_duration(state->elected_after_us).text,
+                     wanted.text, sim_span(state->elected_after_us).text,
                      state->elected,
-                     expect__seconds(from_us + state->elected_after_us).text);
+                     sim_time(from_us + state->elected_after_us).text);
     }
 }
 

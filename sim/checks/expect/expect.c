@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/base/remarks.h"
 #include "sim/base/text.h"
 #include "sim/configuration.h"
@@ -283,14 +284,13 @@ static void check_cut_short(struct sim_expect_tracker *tracker, uint64_t now_us)
         const struct window_state *state = &tracker->windows[i];
         bool ahead = state->phase == AHEAD;
         if (state->phase != CLOSED) {
-            expect__note(
-                tracker, state, ahead ? "/from" : "/until",
-                (struct sim_symptom){.kind = SIM_SYMPTOM_NONE}, NULL,
-                "the run ended at %s, before this time window %s at %s",
-                sim_duration(now_us).text, ahead ? "begins" : "ends",
-                sim_duration(ahead ? state->window->from_us
-                                   : state->window->until_us)
-                    .text);
+            uint64_t due_us = sim_max(now_us, ahead ? state->window->from_us
+                                                    : state->window->until_us);
+            expect__note(tracker, state, ahead ? "/from" : "/until",
+                         (struct sim_symptom){.kind = SIM_SYMPTOM_NONE}, NULL,
+                         "the run ended at %s, %s before this time window %s",
+                         sim_time(now_us).text, sim_span(due_us - now_us).text,
+                         ahead ? "begins" : "ends");
         }
     }
     for (uint32_t i = first; i < tracker->n_missed; i++) {
@@ -406,10 +406,10 @@ static void remark_first_election(const struct sim_scenario *scenario,
     sim_remarks_add(
         remarks, SIM_REMARK_TRUE_BEFORE,
         sim_phrase("%s/new_leader_within", state->pointer).text,
-        "the first election met this, before /faults/%u; to require one after "
+        "the first election met this, before fault %u; to require one after "
         "it, write \"during\": [{\"from\": \"%s\", \"new_leader_within\": "
         "\"%s\"}]",
-        (unsigned)(fault - scenario->faults),
+        (unsigned)(fault - scenario->faults) + 1,
         is_timed ? sim_duration(fault->trigger.at_us).text : "TIME",
         sim_duration(sim_expect_new_leader_us(window)).text);
 }

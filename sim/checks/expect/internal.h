@@ -170,9 +170,6 @@ bool expect__voters_fit(const struct sim_expect_window *window,
 bool expect__is_true(const struct late *late, const struct sim_log_tree *tree,
                      const struct sim_expect_sample *sample);
 
-/* Returns the time without trailing zeros: "2.31 s". */
-struct sim_phrase expect__seconds(uint64_t time_us);
-
 /* Appends to `text` when the miss came true, if it did: "; node 3 became leader
  * at 2.31 s, 0.31 s too late". */
 void expect__add_lateness(const struct late *late, char *text, size_t size);

@@ -62,17 +62,6 @@ bool expect__is_true(const struct late *late, const struct sim_log_tree *tree,
     return false;
 }
 
-struct sim_phrase expect__seconds(uint64_t time_us)
-{
-    unsigned decimals = 6;
-    for (uint64_t rest = time_us; decimals > 0 && rest % 10 == 0; rest /= 10) {
-        decimals--;
-    }
-    return decimals > 0
-               ? sim_phrase("%s", sim_seconds_cut(time_us, decimals).text)
-               : sim_phrase("%" PRIu64 " s", time_us / 1000000);
-}
-
 static struct sim_phrase describe_late_event(const struct late *late)
 {
     switch (late->kind) {
@@ -102,7 +91,7 @@ void expect__add_lateness(const struct late *late, char *text, size_t size)
     size_t used = strlen(text);
     if (!late->came && late->led_until_us > 0 && late->node != SIM_NONE) {
         snprintf(text + used, size - used, "; node %u led until %s", late->node,
-                 expect__seconds(late->led_until_us).text);
+                 sim_time(late->led_until_us).text);
     }
     if (!late->came) {
         return;
@@ -115,7 +104,6 @@ void expect__add_lateness(const struct late *late, char *text, size_t size)
         when = ", when the run was continued after its end";
     }
     snprintf(text + used, size - used, "; %s at %s, %s too late%s",
-             describe_late_event(late).text,
-             expect__seconds(late->came_us).text,
-             by_us > 0 ? expect__seconds(by_us).text : "just", when);
+             describe_late_event(late).text, sim_time(late->came_us).text,
+             by_us > 0 ? sim_span(by_us).text : "just", when);
 }

@@ -245,12 +245,11 @@ static struct key key_of_deadline(const char *name, enum need need,
                         : cell(sim_span_beside(took_us, limit_us))};
 }
 
-/* Returns "from 2s to 4s". */
+/* Returns "from 2.000 s to 4.000 s". */
 static struct sim_phrase span_of(const struct window_state *state)
 {
-    return sim_phrase("from %s to %s",
-                      sim_duration(state->window->from_us).text,
-                      sim_duration(state->end_us).text);
+    return sim_phrase("from %s to %s", sim_time(state->window->from_us).text,
+                      sim_time(state->end_us).text);
 }
 
 static void add_count(const struct listing *listing, const struct count *count,
@@ -294,7 +293,7 @@ static void note_late_answers(struct sim_expectation *item,
                    sim_with_commas(symptom->waits.all).text,
                    symptom->waits.late == 1 ? "was" : "were",
                    is_too_long ? "The slowest" : "One that was never answered",
-                   sim_seconds(wait->from_us).text);
+                   sim_time(wait->from_us).text);
 }
 
 static void add_answered_within(const struct listing *listing)
@@ -310,7 +309,7 @@ static void add_answered_within(const struct listing *listing)
         sim_phrase("the longest of %s %s took %s%s",
                    sim_count(state->n_waits, "wait").text, span_of(state).text,
                    state->cuts_wait ? "at least " : "",
-                   sim_duration(state->longest_wait_us).text);
+                   sim_span(state->longest_wait_us).text);
     struct sim_expectation *item = add_key(listing, &key);
     const struct missed *missed = find_miss(listing, key.name.text);
     if (missed != NULL) {
@@ -339,7 +338,7 @@ static void add_elections(const struct listing *listing)
 {
     const struct window_state *state = listing->state;
     const struct sim_expect_window *window = state->window;
-    struct sim_quantity from = sim_duration(window->from_us);
+    struct sim_quantity from = sim_time(window->from_us);
     if (window->has_leader_within) {
         struct key key = key_of_deadline(
             "leader_within", NEEDS_STATE, window->leader_within_us,
@@ -349,8 +348,7 @@ static void add_elections(const struct listing *listing)
                 ? sim_phrase("node %u already led at %s", state->start.leader,
                              from.text)
                 : sim_phrase("node %u led %s after %s", state->first_leader,
-                             sim_duration(state->leader_after_us).text,
-                             from.text);
+                             sim_span(state->leader_after_us).text, from.text);
         add_key(listing, &key);
     }
     if (sim_expect_new_leader_us(window) > 0) {
@@ -361,7 +359,7 @@ static void add_elections(const struct listing *listing)
                 : state->elected_after_us);
         key.if_met =
             sim_phrase("node %u was elected %s after %s", state->elected,
-                       sim_duration(state->elected_after_us).text, from.text);
+                       sim_span(state->elected_after_us).text, from.text);
         add_key(listing, &key);
     }
 }
@@ -377,7 +375,7 @@ static struct key key_of_state(const struct listing *listing,
         .need = NEEDS_STATE,
         .argument = argument,
         .if_met =
-            sim_phrase("true at %s", sim_duration(listing->state->end_us).text),
+            sim_phrase("true at %s", sim_time(listing->state->end_us).text),
         .limit = argument};
 }
 

@@ -81,7 +81,7 @@ void expect__check_answered_within(struct sim_expect_tracker *tracker,
     expect__note(tracker, state, "/answered_within", symptom, NULL,
                  "expected an answer to each operation within %s, but %" PRIu64
                  " of %" PRIu64 " missed that; %s: ",
-                 sim_duration(within_us).text, counts.late, counts.all,
+                 sim_span(within_us).text, counts.late, counts.all,
                  wait->waited_us > within_us ? "the longest" : "one of them");
 }
 

@@ -119,8 +119,8 @@ static void blame_straggler(struct sim_audit *audit,
         text,
         ", node %u did not catch up, from %s to %s: its log ends at entry "
         "%" PRIu64 ", and leader %u has committed up to entry %" PRIu64 ".",
-        node, sim_seconds(audit->attempt_us).text,
-        sim_seconds(cluster->now_us).text, last, cluster->leader, applied);
+        node, sim_time(audit->attempt_us).text, sim_time(cluster->now_us).text,
+        last, cluster->leader, applied);
     struct sim_symptom symptom = {.kind = SIM_SYMPTOM_STRAGGLER,
                                   .node = node,
                                   .time.from_us = audit->attempt_us};
@@ -147,8 +147,8 @@ static void fail(struct sim_audit *audit, const struct liveness_check *check)
         return;
     }
     sim_text_add(&text, ", node %u did not %s, from %s to %s", audit->node,
-                 check->what, sim_seconds(audit->began_us).text,
-                 sim_seconds(cluster->now_us).text);
+                 check->what, sim_time(audit->began_us).text,
+                 sim_time(cluster->now_us).text);
     if (audit->attempts > 1) {
         sim_text_add(&text, ", in %u attempts", audit->attempts);
     }

@@ -47,7 +47,7 @@ static void report_unanswered(struct sim_audit *audit,
         sim_text_add(&text, " %.*s", (int)key_size, (const char *)key);
     }
     sim_text_add(&text, " at %s and got no answer in time",
-                 sim_seconds(audit->began_us).text);
+                 sim_time(audit->began_us).text);
     if (key != NULL) {
         sim_text_put(&text,
                      ", although a write of that key was answered with OK");

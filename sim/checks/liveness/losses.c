@@ -120,12 +120,12 @@ static void report(const struct sim_losses *losses,
     struct sim_text text = {0};
     sim_text_add(&text, "the %s that client %u sent to node %u at %s ", request,
                  sim_clients_number(attempt->tag), attempt->node,
-                 sim_seconds(attempt->sent_us).text);
+                 sim_time(attempt->sent_us).text);
     if (attempt->unknown_us == SIM_NEVER) {
         sim_text_put(&text, "was never answered");
     } else {
         sim_text_add(&text, "ended with an unknown outcome at %s",
-                     sim_seconds(attempt->unknown_us).text);
+                     sim_time(attempt->unknown_us).text);
     }
     sim_text_add(
         &text,
@@ -133,7 +133,7 @@ static void report(const struct sim_losses *losses,
         "lost %" PRIu64
         " of %s. If that was a refusal, the node has to report it as one. A "
         "Raft that drops requests on purpose can declare drops_requests.",
-        cluster->leader, sim_seconds(losses->since_us).text,
+        cluster->leader, sim_time(losses->since_us).text,
         attempt->sent_us < losses->outcomes.of_all.sent_us
             ? ", and later requests have succeeded"
             : "",

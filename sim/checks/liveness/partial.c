@@ -148,8 +148,8 @@ static void fail(const struct sim_partial *partial,
     sim_text_add(&text,
                  "a majority of the voters was connected from %s to %s, but "
                  "nothing was committed.",
-                 sim_seconds(partial->since_us).text,
-                 sim_seconds(partial->until_us).text);
+                 sim_time(partial->since_us).text,
+                 sim_time(partial->until_us).text);
     if (is_held(partial, cluster)) {
         sim_text_add(&text,
                      " Node %u reached no majority%s, but went on leading "

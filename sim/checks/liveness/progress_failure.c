@@ -45,8 +45,8 @@ void progress__fail_for_needed_probe(struct sim_progress *progress)
                  "got that entry only when a new command came. A leader has to "
                  "send the missing entries in any case (paper, Figure 2).",
                  settling->laggard, settling->index,
-                 sim_seconds(settling->still_since_us).text,
-                 sim_seconds(progress->since_us).text, cluster->leader);
+                 sim_time(settling->still_since_us).text,
+                 sim_time(progress->since_us).text, cluster->leader);
     struct sim_evidence *evidence = sim_checker_new_evidence(cluster->checker);
     sim_show_node(evidence, "stays behind", settling->laggard);
     sim_show_index(evidence, "its log ended at", settling->laggard_last);
@@ -139,21 +139,21 @@ static void add_time(const struct sim_progress *progress, struct sim_text *text)
                      "committed or applied. A larger \"progress_within\" waits "
                      "longer",
                      cluster->counts.messages_delivered - livelock->messages,
-                     sim_seconds(livelock->since_us).text);
+                     sim_time(livelock->since_us).text);
     } else if (progress->livelocked != SIM_LIVELOCK_NONE) {
         sim_text_add(text,
                      ". The wait has ended early: since %s, node %u has "
                      "received %" PRIu64 " messages with %" PRIu64
                      " KiB, and has not advanced. A larger \"progress_within\" "
                      "waits longer",
-                     sim_seconds(laggard->since_us).text, laggard->node,
+                     sim_time(laggard->since_us).text, laggard->node,
                      machine->messages_received - laggard->messages,
                      (machine->bytes_received - laggard->bytes) / 1024);
     } else {
         uint64_t waited_us = cluster->now_us - progress->since_us;
         sim_text_add(text, " %s after %s (\"progress_within\"%s)",
-                     sim_duration(waited_us).text,
-                     sim_seconds(progress->since_us).text,
+                     sim_span(waited_us).text,
+                     sim_time(progress->since_us).text,
                      waited_us > cluster->scenario->expect.progress_within_us
                          ? ", and more for a follower that was getting nearer"
                          : "");

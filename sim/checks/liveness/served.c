@@ -79,8 +79,8 @@ static void look_at_elections(struct sim_served *served)
                      "leaders do not stay: %" PRIu64
                      " were elected since %s, although a majority works and "
                      "nothing has changed since %s.",
-                     elections, sim_seconds(from_us).text,
-                     sim_seconds(served->since_us).text);
+                     elections, sim_time(from_us).text,
+                     sim_time(served->since_us).text);
         sim_show_number(sim_checker_new_evidence(cluster->checker),
                         "leaders elected", elections);
         struct sim_symptom symptom = {.kind = SIM_SYMPTOM_MANY_ELECTIONS,
@@ -137,7 +137,7 @@ static void look_at_clients(struct sim_served *served)
                  "client %u has been waiting for a %s since %s, and no other "
                  "client got one, although a majority works",
                  unserved.client, requests[unserved.request],
-                 sim_seconds(unserved.since_us).text);
+                 sim_time(unserved.since_us).text);
     if (cluster->counts.elections == served->elections_before &&
         sim_has_no_leader(cluster)) {
         symptom.kind = SIM_SYMPTOM_FEW_ELECTIONS;

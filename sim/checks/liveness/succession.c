@@ -80,8 +80,8 @@ void sim_succession_report(const struct sim_succession *succession,
                  "leaders do not stay: %" PRIu64
                  " were elected unopposed from %s to %s, although no fault "
                  "was active and nothing changed in that time.",
-                 succession->count, sim_seconds(succession->since_us).text,
-                 sim_seconds(succession->until_us).text);
+                 succession->count, sim_time(succession->since_us).text,
+                 sim_time(succession->until_us).text);
     sim_show_number(sim_checker_new_evidence(cluster->checker),
                     "leaders elected", succession->count);
     struct sim_symptom symptom = {.kind = SIM_SYMPTOM_MANY_ELECTIONS,

@@ -141,8 +141,8 @@ static bool ignores_leader(const struct rule_step *s)
                "before, and its shortest election timeout is %s",
                rules__receives(s, SIM_MESSAGE_VOTE_REQUEST) ? "vote"
                                                             : "pre-vote",
-               sim_seconds(since_us).text,
-               sim_seconds(options->election_timeout_min_us).text) &&
+               sim_span(since_us).text,
+               sim_span(options->election_timeout_min_us).text) &&
            sim_show_duration(s->evidence, "since it heard a leader",
                              since_us) &&
            sim_show_duration(s->evidence, "shortest election timeout",

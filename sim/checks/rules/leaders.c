@@ -137,7 +137,7 @@ static bool defers_too_long(const struct rule_step *s, bool after_transfer)
                ", and puts off the %s of its clients, as it has done for %s, "
                "though %s",
                s->r->input == SIM_INPUT_SESSION ? "sessions" : "commands",
-               sim_seconds(since_us).text,
+               sim_span(since_us).text,
                after_transfer ? "the transfer of its leadership failed long ago"
                               : "all of its log is committed") &&
            sim_show_duration(s->evidence, "requests put off for", since_us) &&
@@ -213,7 +213,7 @@ static bool report_lost_quorum(const struct rule_step *s,
     sim_text_add(s->how,
                  ", and leads on, though no majority has answered since %s: "
                  "only ",
-                 sim_seconds(since->time_us).text);
+                 sim_time(since->time_us).text);
     sim_rec_add_set(s->how, &heard);
     sim_text_put(s->how, " (");
     sim_rec_add_share(s->how, &heard, members);

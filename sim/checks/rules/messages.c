@@ -361,7 +361,7 @@ static bool repeats_request(const struct rule_step *s, uint32_t number)
                              "though that node %s",
                              last->to, granted > 0 ? "heartbeats" : "requests",
                              sim_phrase_entry(last->message.place).text,
-                             sim_seconds(since_us).text,
+                             sim_span(since_us).text,
                              granted > 0 ? "lacks what follows"
                                          : "rejects them") &&
                sim_show_entry(s->evidence, "it repeats requests after",

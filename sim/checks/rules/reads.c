@@ -136,13 +136,12 @@ static void report_lease_age(const struct rule_step *s)
                           r->options->election_timeout_min_us);
     }
     sim_rec_add_clock(&phrase, rec, r->node, r->time_us);
-    sim_text_add(
-        s->how,
-        "; it had sent the latest message that a majority answered %s "
-        "earlier (%s by its own clock%s%s)",
-        sim_seconds(r->time_us - sim_rec_get(rec, basis)->time_us).text,
-        sim_seconds(r->local_us - sim_rec_get(rec, basis)->local_us).text,
-        phrase.size > 0 ? ", which " : "", clock);
+    sim_text_add(s->how,
+                 "; it had sent the latest message that a majority answered %s "
+                 "earlier (%s by its own clock%s%s)",
+                 sim_span(r->time_us - sim_rec_get(rec, basis)->time_us).text,
+                 sim_span(r->local_us - sim_rec_get(rec, basis)->local_us).text,
+                 phrase.size > 0 ? ", which " : "", clock);
 }
 
 static bool breaks_lease_rule(const struct sim_recorder *rec, uint32_t record)

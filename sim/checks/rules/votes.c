@@ -396,9 +396,8 @@ static void report_duplicate_vote(const struct rule_step *s)
     const struct rec_message *sent = sim_rec_input(s->rec, at);
     sim_show_node(s->evidence, "arrived twice: the vote of", sent->from);
     sim_text_add(s->how, "; the vote of %u arrived twice, at %s and at %s",
-                 sent->from,
-                 sim_seconds(sim_rec_get(s->rec, first)->time_us).text,
-                 sim_seconds(sim_rec_get(s->rec, at)->time_us).text);
+                 sent->from, sim_time(sim_rec_get(s->rec, first)->time_us).text,
+                 sim_time(sim_rec_get(s->rec, at)->time_us).text);
 }
 
 static bool leads_without_majority(const struct rule_step *s)

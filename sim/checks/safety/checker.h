@@ -127,6 +127,8 @@ struct sim_violation {
     uint32_t n_nodes;
     char text[SIM_VIOLATION_TEXT_SIZE]; /* one readable paragraph: what was
         promised, which nodes, terms and entries break it. No newline. */
+    size_t
+        details_at; /* Where `text` goes on after the property and the time. */
 };
 
 struct sim_checker;

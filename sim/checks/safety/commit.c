@@ -50,7 +50,7 @@ SIM_RARE static bool report_leader(struct sim_checker *checker, uint32_t id,
         "node %" PRIu32 " committed %s in term %" PRIu64 ", but node %" PRIu32
         " became leader of term %" PRIu64 " at %s without it: its log had %s.",
         id, checker__entry(checker, entry).text, term, election->node,
-        election->term, sim_seconds(election->time_us).text,
+        election->term, sim_time(election->time_us).text,
         sim_phrase_entry_at(checker->tree, election->elected_tip, index).text);
 }
 

@@ -229,14 +229,13 @@ report_second_leader(struct sim_checker *checker, uint32_t id,
                                 "node %u said that it leads term %" PRIu64
                                 ", but node %u said the same at %s.",
                                 id, election->term, election->node,
-                                sim_seconds(election->time_us).text);
+                                sim_time(election->time_us).text);
     }
     return checker__violate(
         checker, SIM_CHECK_SECOND_LEADER_IN_TERM, election->node, id,
         "node %u became leader of term %" PRIu64
         ", but node %u had already been elected in that term, at %s.",
-        id, election->term, election->node,
-        sim_seconds(election->time_us).text);
+        id, election->term, election->node, sim_time(election->time_us).text);
 }
 
 bool checker__leader(struct sim_checker *checker, uint32_t id, uint64_t term,

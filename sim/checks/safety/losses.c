@@ -66,7 +66,7 @@ void checker__add_losses(const struct sim_checker *checker,
         text,
         "the disk of node %u lost writes that it had reported as durable (",
         loss->node);
-    sim_text_add(text, "at %s: ", sim_seconds(loss->time_us).text);
+    sim_text_add(text, "at %s: ", sim_time(loss->time_us).text);
     if (loss->first == loss->last) {
         sim_text_add(text, "entry %" PRIu64, loss->first);
     } else if (loss->first < loss->last) {

@@ -35,11 +35,12 @@ struct sim_text checker__fail(struct sim_checker *checker,
                       sim_property_title(property));
     struct sim_text text = sim_text_in(violation->text, sizeof violation->text);
     /* The clients' operations are checked at the end of the run. */
-    sim_text_add(
-        &text,
-        property == SIM_LINEARIZABILITY ? "%s was violated (checked at %s): "
-                                        : "%s was violated at %s: ",
-        sim_property_title(property), sim_seconds(checker->time_us).text);
+    sim_text_add(&text,
+                 property == SIM_LINEARIZABILITY
+                     ? "%s was violated (checked at %s): "
+                     : "%s was violated at %s: ",
+                 sim_property_title(property), sim_time(checker->time_us).text);
+    violation->details_at = text.size;
     sim_show_nodes(&checker->evidence, "disks that lost durable writes",
                    &checker->lossy_nodes);
     checker->evidence.mentions =

@@ -264,7 +264,7 @@ static void check_lease(struct sim_settings *settings, uint32_t id)
             "leader %u answers a read by lease, although no majority has "
             "answered what it sent in the last %s, which is all that "
             "\"election_timeout\" and \"clock_drift\" allow for.",
-            id, sim_duration(lease_us).text);
+            id, sim_span(lease_us).text);
     }
 }
 

@@ -65,9 +65,9 @@ void settings__check_deadline(struct sim_settings *settings,
             leads ? SIM_CHECK_HEARTBEAT_LATE : SIM_CHECK_TIMEOUT_TOO_LONG,
             seen->node, SIM_NONE,
             "node %u sets its timer %s ahead, but \"%s\" allows for %s.",
-            seen->node, sim_duration(deadline_us - node->now_us).text,
+            seen->node, sim_span(deadline_us - node->now_us).text,
             leads ? "heartbeat_interval" : "election_timeout",
-            sim_duration(most_us).text);
+            sim_span(most_us).text);
     }
 }
 
@@ -82,14 +82,14 @@ void settings__check_waited(struct sim_settings *settings, enum sim_check check,
                           waited_us);
         sim_show_duration(settings->evidence, "shortest election timeout",
                           least_us);
-        checker__violate(
-            settings->checker, check, id, to,
-            "node %u %s %s after it heard from its leader, but "
-            "\"election_timeout\" begins at %s.",
-            id,
-            to == SIM_NONE ? "campaigns"
-                           : sim_phrase("grants node %u a pre-vote", to).text,
-            sim_duration(waited_us).text, sim_duration(least_us).text);
+        checker__violate(settings->checker, check, id, to,
+                         "node %u %s %s after it heard from its leader, but "
+                         "\"election_timeout\" begins at %s.",
+                         id,
+                         to == SIM_NONE
+                             ? "campaigns"
+                             : sim_phrase("grants node %u a pre-vote", to).text,
+                         sim_span(waited_us).text, sim_span(least_us).text);
     }
 }
 
@@ -116,9 +116,8 @@ static void check_heartbeats(struct sim_settings *settings, uint32_t id)
                 settings->checker, SIM_CHECK_HEARTBEAT_LATE, id, to,
                 "leader %u sent node %u nothing for %s, but "
                 "\"heartbeat_interval\" is %s.",
-                id, to,
-                sim_duration(node->timer_us - node->peers[to].sent_us).text,
-                sim_duration(interval_us).text);
+                id, to, sim_span(node->timer_us - node->peers[to].sent_us).text,
+                sim_span(interval_us).text);
         }
     }
 }
@@ -150,7 +149,7 @@ static void check_quorum(struct sim_settings *settings, uint32_t id)
                          SIM_NONE,
                          "node %u still leads after it has not heard from a "
                          "majority for %s, although \"check_quorum\" is on.",
-                         id, sim_duration(node->unheard_us).text);
+                         id, sim_span(node->unheard_us).text);
     }
 }
 
@@ -195,7 +194,7 @@ static void check_stepping_down(struct sim_settings *settings,
                 settings->checker, SIM_CHECK_LEADS_WITHOUT_DISK, id, SIM_NONE,
                 "node %u still leads after its disk has finished no write for "
                 "%s, although \"check_quorum\" is on.",
-                id, sim_duration(waited_us).text);
+                id, sim_span(waited_us).text);
         }
     } else if (is_first_violation(
                    settings, works && sim_set_has(&node->members.voters, id) &&

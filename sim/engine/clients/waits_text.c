@@ -79,7 +79,7 @@ static void add_pace(struct sim_text *out, const struct sim_wait *wait)
     char names[SIM_CONFIGURATION_TEXT_SIZE];
     sim_text_add(out, "a %s can take %s",
                  wait->reason == SIM_WAIT_DISK ? "write" : "message",
-                 sim_seconds(wait->takes_us).text);
+                 sim_span(wait->takes_us).text);
     if (wait->reason == SIM_WAIT_DISK) {
         sim_text_add(out, " on ");
         add_disks(out, &wait->nodes);
@@ -149,13 +149,13 @@ static void add_reason(struct sim_text *out, const struct sim_wait *wait)
             }
         } else {
             sim_text_add(out, "node %u did not answer for %s", node,
-                         sim_seconds(wait->left_us - wait->asked_us).text);
+                         sim_span(wait->left_us - wait->asked_us).text);
         }
         add_network(out, wait);
         break;
     case SIM_WAIT_NO_LEADER:
         sim_text_add(out, "there was no leader for %s",
-                     sim_seconds(wait->leaderless_us).text);
+                     sim_span(wait->leaderless_us).text);
         return;
     case SIM_WAIT_DOWN:
     case SIM_WAIT_PAUSED:
@@ -166,8 +166,7 @@ static void add_reason(struct sim_text *out, const struct sim_wait *wait)
         sim_text_add(out, "node %u %s", node, of_node[wait->reason]);
         if (wait->reason == SIM_WAIT_LEADER_CUT_OFF &&
             wait->led_until_us < wait->until_us) {
-            sim_text_add(out, ", until %s",
-                         sim_seconds(wait->led_until_us).text);
+            sim_text_add(out, ", until %s", sim_time(wait->led_until_us).text);
         }
         break;
     case SIM_WAIT_DISK:
@@ -202,11 +201,11 @@ static void add_reason(struct sim_text *out, const struct sim_wait *wait)
     }
     if (wait->leaderless_us > 0) {
         sim_text_add(out, "; there was no leader for %s",
-                     sim_seconds(wait->leaderless_us).text);
+                     sim_span(wait->leaderless_us).text);
     } else if (wait->timeout_us > 0 && wait->reason != SIM_WAIT_BACKLOG) {
         sim_text_add(out,
                      "; clients turn to another one after %s (\"timeout\")",
-                     sim_seconds(wait->timeout_us).text);
+                     sim_span(wait->timeout_us).text);
     }
 }
 
@@ -218,15 +217,15 @@ const char *sim_wait_describe(const struct sim_wait *wait,
         sim_text_add(&out, "client %u asked", wait->client);
         add_request(&out, wait);
         sim_text_add(&out, " at %s, and was never answered: ",
-                     sim_seconds(wait->from_us).text);
+                     sim_time(wait->from_us).text);
         add_reason(&out, wait);
         return text;
     }
     sim_text_add(&out, "client %u waited %s", wait->client,
-                 sim_seconds(wait->until_us - wait->from_us).text);
+                 sim_span(wait->until_us - wait->from_us).text);
     add_request(&out, wait);
-    sim_text_add(&out, ", from %s to %s%s", sim_seconds(wait->from_us).text,
-                 sim_seconds(wait->until_us).text,
+    sim_text_add(&out, ", from %s to %s%s", sim_time(wait->from_us).text,
+                 sim_time(wait->until_us).text,
                  wait->end == SIM_WAIT_GOES_ON ? " and longer" : "");
     if (wait->given_up > 0) {
         sim_text_add(&out, ", and gave up %s",

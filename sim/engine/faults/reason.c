@@ -69,9 +69,10 @@ static const char *why_it_waits(struct sim_faults *faults, uint32_t i)
     uint64_t missed_us = faults__missed_us(faults, i);
     if (step->state == STEP_AWAITS_EVENT) {
         sim_text_add(&text, "it has been waiting since %s",
-                     sim_seconds(step->since_us).text);
+                     sim_time(step->since_us).text);
     } else {
-        sim_text_add(&text, "it is waiting for /faults/%u", faults->first_open);
+        sim_text_add(&text, "it is waiting for fault %u",
+                     faults->first_open + 1);
     }
     if (faults__awaits_event(faults, i)) {
         sim_text_put(&text, step->state == STEP_AWAITS_EVENT ? " for "
@@ -85,7 +86,7 @@ static const char *why_it_waits(struct sim_faults *faults, uint32_t i)
             &text,
             ", which was last true at %s, while an earlier fault still "
             "blocked the script",
-            sim_seconds(missed_us).text);
+            sim_time(missed_us).text);
     }
     return faults->reason;
 }

@@ -143,10 +143,10 @@ static void add_progress(struct sim_text *text,
     sim_text_add(text, "%s%s for a test write took %s",
                  progress->n_reached > 1 ? "the longest of " : "",
                  sim_count(progress->n_reached, "wait").text,
-                 sim_seconds_cut(progress->longest_us, 3).text);
+                 sim_span_beside(progress->longest_us, 0).text);
     if (progress->broken_us > 0) {
         sim_text_add(text, "; the %s with faults %sdo not count",
-                     sim_seconds_cut(progress->broken_us, 3).text,
+                     sim_span_beside(progress->broken_us, 0).text,
                      simulation->scenario->n_nemeses > 0
                          ? "or before the nemeses ended "
                          : "");
@@ -236,9 +236,9 @@ static void add_leaks(struct sim_text *text,
                       const struct sim_simulation *simulation)
 {
     sim_text_add(text, "no leak showed in %s without clients",
-                 sim_seconds_cut(simulation->cluster->now_us -
+                 sim_span_beside(simulation->cluster->now_us -
                                      simulation->leaks.began_us,
-                                 3)
+                                 0)
                      .text);
 }
 

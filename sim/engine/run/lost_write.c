@@ -162,6 +162,6 @@ void sim_lost_write_describe(const struct sim_lost_write *lost,
         sim_text_add(text,
                      ". Reads may be stale, but the client had been asking one "
                      "node after the other for %s",
-                     sim_seconds(lost->waited_us).text);
+                     sim_span(lost->waited_us).text);
     }
 }

@@ -198,8 +198,8 @@ void sim_simulation_remark(struct sim_simulation *simulation,
         sim_remarks_add(remarks, SIM_REMARK_LATE_CAMPAIGN, "/expect/settles",
                         "a majority worked without a leader from %s to %s, and "
                         "began no new term in those five election timeouts",
-                        sim_seconds(simulation->vacancy.late_from_us).text,
-                        sim_seconds(simulation->vacancy.late_until_us).text);
+                        sim_time(simulation->vacancy.late_from_us).text,
+                        sim_time(simulation->vacancy.late_until_us).text);
     }
     const struct sim_run_result *result = &simulation->result;
     if (result->lacks_demotion || result->lacks_return) {

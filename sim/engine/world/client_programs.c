@@ -443,7 +443,7 @@ bool sim_client_programs_finish(struct sim_cluster *cluster, bool has_healed)
             "client program %u has not finished %s after its standard input "
             "had ended (\"progress_within\"). It ignores that input, or the "
             "cluster does not serve it",
-            running->program, sim_duration(within_us).text);
+            running->program, sim_span(within_us).text);
         cluster->headline =
             sim_phrase("Client program %u does not finish", running->program);
         return false;

@@ -121,7 +121,7 @@ void sim_rec_add_send_time(struct sim_text *text,
         sim_rec_get(rec, record)->time_us < sent->left_us + LONG_WAY_US) {
         return;
     }
-    sim_text_add(text, ", %s at %s", verb, sim_seconds(sent->left_us).text);
+    sim_text_add(text, ", %s at %s", verb, sim_time(sent->left_us).text);
 }
 
 void sim_rec_add_indexes(struct sim_text *text, uint64_t first, uint64_t last)

@@ -214,14 +214,14 @@ static void add_last_heard(struct sim_text *text,
         if (sim_rec_get(rec, at)->kind == REC_START) {
             sim_text_add(text,
                          "; it has heard from no leader since it started at %s",
-                         sim_seconds(sim_rec_get(rec, at)->time_us).text);
+                         sim_time(sim_rec_get(rec, at)->time_us).text);
             return;
         }
         if (sent != NULL && sim_rec_is_replication(&sent->message) &&
             sent->message.term == sim_rec_get(rec, at)->view.hard_state.term) {
             sim_text_add(text, "; it last heard from leader %u at %s",
                          sent->from,
-                         sim_seconds(sim_rec_get(rec, at)->time_us).text);
+                         sim_time(sim_rec_get(rec, at)->time_us).text);
             return;
         }
     }

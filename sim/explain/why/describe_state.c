@@ -99,11 +99,10 @@ static void add_times(struct sim_text *text, const struct sim_recorder *rec,
         return;
     }
     sim_text_add(text, ", in answer to a message sent at %s",
-                 sim_seconds(request->left_us).text);
+                 sim_time(request->left_us).text);
     if (sent->arrived != REC_NONE) {
-        sim_text_add(
-            text, "; it arrives at %s",
-            sim_seconds(sim_rec_get(rec, sent->arrived)->time_us).text);
+        sim_text_add(text, "; it arrives at %s",
+                     sim_time(sim_rec_get(rec, sent->arrived)->time_us).text);
     }
 }
 
@@ -197,7 +196,7 @@ static void add_warnings(const struct sim_recorder *rec, uint32_t record,
             break;
         }
         if (r->rare->warning != NULL) {
-            sim_text_add(text, "; at %s %s", sim_seconds(r->time_us).text,
+            sim_text_add(text, "; at %s %s", sim_time(r->time_us).text,
                          r->rare->warning);
             count++;
         }
@@ -236,6 +235,6 @@ void why__describe_final_state(const struct sim_recorder *rec, uint32_t node,
                  ", commit index %" PRIu64 ", applied up to %" PRIu64
                  "; unchanged since %s",
                  r->view.commit_index, sim_rec_applied(rec, node, record),
-                 sim_seconds(since_us(rec, record)).text);
+                 sim_span(since_us(rec, record)).text);
     add_warnings(rec, record, text);
 }

@@ -421,7 +421,7 @@ static void add_effect_on_disks(struct sim_text *text,
         sim_text_put(text, ": no write finishes");
     } else if (mean_us > 0) {
         sim_text_add(text, ": storing an entry takes %s on average",
-                     sim_seconds(mean_us).text);
+                     sim_span(mean_us).text);
     } else {
         sim_text_put(text, ": writes are slow or fail");
     }

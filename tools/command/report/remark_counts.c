@@ -10,6 +10,7 @@
 #include "sim/checks/expect/listing.h"
 #include "sim/checks/rules/rules.h"
 #include "tools/command/cli/strvec.h"
+#include "tools/command/report/wording.h"
 #include "tools/command/workers/runner/other_rafts.h"
 
 bool remark_kind_of(const char *name, enum sim_remark_kind *kind)
@@ -205,15 +206,16 @@ static void print_pointers(const struct remark_counts *counts, uint64_t runs,
         if (item->kind == SIM_REMARK_DROPPED && !with_dropped) {
             continue;
         }
+        const struct sim_phrase place =
+            wording_of_place(item->pointer, counts->source);
         if (verdict.seeds >= runs) {
-            fprintf(out, "    %s (every seed): %s%s\n", item->pointer,
+            fprintf(out, "    %s, in every seed: %s%s\n", place.text,
                     remark_counts_prefix(item->kind), item->text);
         } else {
             fprintf(out,
-                    "    %s (%" PRIu64 " of %" PRIu64
-                    " seeds, the first %" PRIu64 "): %s\n",
-                    item->pointer, verdict.seeds, runs, item->first,
-                    item->text);
+                    "    %s, in %" PRIu64 " of %" PRIu64
+                    " seeds, first with seed %" PRIu64 ": %s\n",
+                    place.text, verdict.seeds, runs, item->first, item->text);
         }
     }
 }
@@ -305,7 +307,7 @@ static void print_adapted(const struct remark_counts *counts, const char *path,
         if (remark_is_of_substitute(item->pointer)) {
             fprintf(out, "%s: %s\n", path, item->text);
         } else if (item->kind == SIM_REMARK_ADAPTED) {
-            strvec_add(&pointers, "%s", item->pointer);
+            strvec_add(&pointers, "%s", wording_of_pointer(item->pointer).text);
         }
     }
     if (pointers.count > 0) {
@@ -317,7 +319,8 @@ static void print_adapted(const struct remark_counts *counts, const char *path,
     strvec_free(&pointers);
 }
 
-static void print_caveat(const struct remark_count *item, uint64_t runs,
+static void print_caveat(const struct remark_count *item,
+                         const struct scenario_source *source, uint64_t runs,
                          const char *path, FILE *out)
 {
     struct sim_phrase count = sim_count(item->seeds, "run");
@@ -331,19 +334,22 @@ static void print_caveat(const struct remark_count *item, uint64_t runs,
         fprintf(out, "%s, in %s: %s\n", path, count.text, item->text);
     } else if (remark_counts_prefix(item->kind)[0] != '\0') {
         fprintf(out, "%s: %s was not checked in %s, because %s\n", path,
-                item->pointer, count.text, item->text);
+                wording_of_place(item->pointer, source).text, count.text,
+                item->text);
     } else if (item->kind == SIM_REMARK_NEVER_STRUCK && !is_in_all &&
                sim_is_expectation(item->pointer)) {
         fprintf(out,
                 "%s: %s was not checked in %s, first with seed %" PRIu64 "\n",
-                path, item->pointer, count.text, item->first);
+                path, wording_of_place(item->pointer, source).text, count.text,
+                item->first);
     } else if (item->kind == SIM_REMARK_SURVIVED ||
                item->kind == SIM_REMARK_COVERED ||
                item->kind == SIM_REMARK_LACKING ||
                item->kind == SIM_REMARK_PILED_UP ||
                item->kind == SIM_REMARK_LATE_CAMPAIGN ||
                (item->kind == SIM_REMARK_OPTIONAL && is_in_all)) {
-        fprintf(out, "%s: %s, in %s: %s\n", path, item->pointer, count.text,
+        fprintf(out, "%s: %s, in %s: %s\n", path,
+                wording_of_place(item->pointer, source).text, count.text,
                 item->text);
     }
 }
@@ -352,7 +358,7 @@ void remark_counts_print_caveats(const struct remark_counts *counts,
                                  uint64_t runs, const char *path, FILE *out)
 {
     for (size_t i = 0; i < counts->count; i++) {
-        print_caveat(&counts->items[i], runs, path, out);
+        print_caveat(&counts->items[i], counts->source, runs, path, out);
     }
     print_adapted(counts, path, out);
 }

@@ -10,6 +10,7 @@
 #include <stdio.h>
 
 #include "sim/base/remarks.h"
+#include "tools/command/workers/runner/source.h"
 
 struct remark_count {
     enum sim_remark_kind kind;
@@ -23,6 +24,8 @@ struct remark_count {
 struct remark_counts {
     struct remark_count *items; /* sorted by JSON pointer, then by kind */
     size_t count, capacity;
+    /* The scenario, to name its lines on a screen. Borrowed; may be NULL. */
+    const struct scenario_source *source;
 };
 
 /* Finds the kind of this name. Returns false if there is none. */

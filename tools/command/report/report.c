@@ -183,7 +183,7 @@ static void print_left_out(FILE *out, const struct sim_remarks *remarks)
         if (remarks->items[i].kind == SIM_REMARK_LEFT_OUT) {
             if (count < NAMED_LEFT_OUT) {
                 fprintf(out, "%s%s", count == 0 ? "    " : ", ",
-                        remarks->items[i].pointer);
+                        wording_of_pointer(remarks->items[i].pointer).text);
             }
             count++;
         }
@@ -196,7 +196,8 @@ static void print_left_out(FILE *out, const struct sim_remarks *remarks)
     }
 }
 
-void report_print_remarks(const struct sim_remarks *remarks, FILE *out)
+void report_print_remarks(const struct sim_remarks *remarks,
+                          const struct scenario_source *source, FILE *out)
 {
     if (remarks == NULL || remarks->count == 0) {
         return;
@@ -205,7 +206,8 @@ void report_print_remarks(const struct sim_remarks *remarks, FILE *out)
     for (size_t i = 0; i < remarks->count; i++) {
         const struct sim_remark *remark = &remarks->items[i];
         if (remark->kind != SIM_REMARK_LEFT_OUT) {
-            fprintf(out, "    %s: %s%s\n", remark->pointer,
+            fprintf(out, "    %s: %s%s\n",
+                    wording_of_place(remark->pointer, source).text,
                     remark_counts_prefix(remark->kind), remark->text);
         }
     }
@@ -280,7 +282,7 @@ static void describe_difference(struct failure *failure,
             failure,
             "not reproducible: run twice, it differed in step %" PRIu64
             " at %s",
-            difference->step, sim_seconds(difference->sides[0].time_us).text);
+            difference->step, sim_time(difference->sides[0].time_us).text);
     }
 }
 
@@ -499,7 +501,7 @@ static void print_summary(FILE *out, const struct report *report)
     report_print_coverage(report, out);
     print_last_steps(out, report);
     if (!report->is_quiet || report_fails_strict(report)) {
-        report_print_remarks(report->remarks, out);
+        report_print_remarks(report->remarks, report->source, out);
     }
     print_guesses(out, report);
 
@@ -516,7 +518,9 @@ static void print_lacking_keys(const struct report *report, FILE *out)
     for (size_t i = 0; i < report->remarks->count; i++) {
         const struct sim_remark *remark = &report->remarks->items[i];
         if (remark->kind == SIM_REMARK_LACKING) {
-            fprintf(out, "  %s: %s\n", remark->pointer, remark->text);
+            fprintf(out, "  %s: %s\n",
+                    wording_of_place(remark->pointer, report->source).text,
+                    remark->text);
         }
     }
     fputs("  To test the rest of the scenario, remove such keys, or add "

@@ -142,7 +142,8 @@ void report_print_short(const struct report *report, FILE *out);
 bool report_can_be_explained(const struct report *report);
 
 /* Prints the remarks on what tested nothing, if any, under a title. */
-void report_print_remarks(const struct sim_remarks *remarks, FILE *out);
+void report_print_remarks(const struct sim_remarks *remarks,
+                          const struct scenario_source *source, FILE *out);
 
 /* --- the expectations (report_expectations.c) ----------------------------- */
 

@@ -286,7 +286,7 @@ static void print_rows(const struct report *report, const struct rows *rows,
         }
         print_row(&grid, i, results[item->result].style, out);
         if (item->note != NULL && !leaves_note_to_next(rows, i)) {
-            wording_print(item->note, decimals, NOTE_INDENT, out);
+            wording_print(item->note, NOTE_INDENT, out);
         }
     }
     sim_grid_clear(&grid);

@@ -40,28 +40,20 @@ static void print_headline(const struct sim_run_result *result, FILE *out)
     fputc('\n', out);
 }
 
-/* Returns what follows "PROPERTY was violated at TIME: ". */
-static const char *details_of(const struct sim_violation *violation)
-{
-    const char *colon = strstr(violation->text, "s: ");
-    if (violation->property == SIM_LINEARIZABILITY) {
-        colon = strstr(violation->text, "): ");
-    }
-    return colon != NULL ? colon + strlen("s: ") : violation->text;
-}
-
 void report_print_violation(const struct report *report, FILE *out)
 {
     const struct sim_violation *violation = &report->outcome->result.violation;
     const char *title = sim_property_title(violation->property);
-    unsigned decimals = report_decimals(report);
+    const char *details = violation->text + violation->details_at;
     /* A history is checked at the end, so that step says nothing. */
     char *opening =
         violation->property == SIM_LINEARIZABILITY
             ? sim_format("%s was violated.", title)
-            : sim_format("%s was violated in step %" PRIu64 ", at %s.", title,
-                         violation->step,
-                         sim_instant(violation->time_us, decimals).text);
+            : sim_format(
+                  "%s was violated in step %" PRIu64 ", at %s.", title,
+                  violation->step,
+                  sim_instant(violation->time_us, report_decimals(report))
+                      .text);
     terminal_wrap(out, opening, INDENT, terminal_width(out));
     free(opening);
 
@@ -70,15 +62,9 @@ void report_print_violation(const struct report *report, FILE *out)
         wording_print_table(&report->tables->parts[SIM_TABLES_OPERATIONS], out);
     } else if (violation->property == SIM_CLIENT_PROGRAMS) {
         /* The program's own words stay as they are. */
-        terminal_wrap(out, details_of(violation), INDENT, terminal_width(out));
+        terminal_wrap(out, details, INDENT, terminal_width(out));
     } else {
-        /* Which of two operations came first can depend on a microsecond. */
-        wording_print(details_of(violation),
-                      violation->property == SIM_LINEARIZABILITY &&
-                              report->tables == NULL
-                          ? SIM_EXACT_DECIMALS
-                          : decimals,
-                      INDENT, out);
+        wording_print(details, INDENT, out);
     }
 }
 
@@ -133,8 +119,7 @@ static void print_notes(FILE *out, const struct report *report)
     if (report->is_short && result->verdict == SIM_VERDICT_CONTRACT &&
         result->steps > 0 && diagnosis.statement.location.text == NULL) {
         fprintf(out, "  The run ended in step %" PRIu64 ", at %s.\n",
-                result->steps,
-                sim_instant(result->time_us, SIM_USUAL_DECIMALS).text);
+                result->steps, sim_time(result->time_us).text);
     }
     bool is_quoted =
         diagnosis.n_printed == 1 && diagnosis.printed->n_lines == 1 &&

@@ -37,7 +37,7 @@ static void print_wall_time(FILE *out, const struct runner_outcome *outcome)
 {
     uint64_t wall_us = outcome->wall_us > 0 ? outcome->wall_us : 1;
     print_label(out, "wall time");
-    fprintf(out, "%s, %s steps a second\n", sim_seconds(outcome->wall_us).text,
+    fprintf(out, "%s, %s steps a second\n", sim_span(outcome->wall_us).text,
             sim_with_commas(outcome->result.steps * 1000000u / wall_us).text);
 }
 
@@ -151,14 +151,13 @@ static void print_waits(const struct sim_run_result *result, FILE *out)
         }
         fprintf(out, "    %-16s", sim_waits_for_name(kind));
         if (latency->count > 0) {
-            fprintf(out, "%14s%14s%14s", sim_seconds(latency->median_us).text,
-                    sim_seconds(latency->p99_us).text,
-                    sim_seconds(latency->longest_us).text);
+            fprintf(out, "%14s%14s%14s", sim_span(latency->median_us).text,
+                    sim_span(latency->p99_us).text,
+                    sim_span(latency->longest_us).text);
         } else {
             fprintf(out, "%14s%14s%14s", "-", "-", "-");
         }
-        fprintf(out, "%16s\n",
-                sim_seconds(result->longest_without_us[kind]).text);
+        fprintf(out, "%16s\n", sim_span(result->longest_without_us[kind]).text);
     }
     if (result->longest_wait.waited_us > 0) {
         char text[SIM_WAIT_TEXT_SIZE];
@@ -193,10 +192,10 @@ static void print_disk_counts(FILE *out, const struct sim_run_result *r)
 static void print_availability(FILE *out, const struct sim_run_result *r)
 {
     print_label(out, "availability");
-    fprintf(out, "%s without a leader", sim_seconds(r->leaderless_us).text);
+    fprintf(out, "%s without a leader", sim_span(r->leaderless_us).text);
     if (r->unrecovered > 0) {
         fprintf(out, "; not recovered after %s",
-                sim_seconds(r->unrecovered_us).text);
+                sim_span(r->unrecovered_us).text);
     }
     if (r->recoveries > 0) {
         fputs(r->unrecovered > 0 ? ";\n                 before that, " : "; ",
@@ -204,14 +203,14 @@ static void print_availability(FILE *out, const struct sim_run_result *r)
         fprintf(out, "%s recover%s, longest %s",
                 sim_with_commas(r->recoveries).text,
                 r->recoveries == 1 ? "y" : "ies",
-                sim_seconds(r->longest_recovery_us).text);
+                sim_span(r->longest_recovery_us).text);
     }
     if (r->violated && r->violation.property == SIM_PROGRESS &&
         r->time_us > r->observed_us) {
         fprintf(
             out,
             ",\n                 in the first %s, before the wait for progress",
-            sim_seconds(r->observed_us).text);
+            sim_span(r->observed_us).text);
     }
     fputc('\n', out);
 }
@@ -313,7 +312,7 @@ void report_print_metrics(const struct report *report, FILE *out)
     report_print_drawn(scenario, out);
     report_print_missing_features(report, out);
     print_label(out, "virtual time");
-    fprintf(out, "%s in %s steps\n", sim_seconds(r->time_us).text,
+    fprintf(out, "%s in %s steps\n", sim_time(r->time_us).text,
             sim_with_commas(r->steps).text);
     if (shows_state) {
         print_leaders_and_commits(out, r);

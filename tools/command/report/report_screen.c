@@ -200,12 +200,10 @@ static void print_remark(const struct report *report,
 {
     struct sim_phrase label = wording_of_pointer(remark->pointer);
     const struct sim_phrase place = report_place(report, remark->pointer);
-    char *text = wording_for_screen(remark->text, report_decimals(report));
     if (place.text[0] != '\0') {
         label = sim_phrase("%s (%s)", label.text, place.text);
     }
-    print_note(label.text, text, out);
-    free(text);
+    print_note(label.text, remark->text, out);
 }
 
 static void print_remarks(const struct report *report,
@@ -329,7 +327,7 @@ static void print_quietly(const struct report *report, FILE *out)
     report_print_failure(report, out);
     report_print_expectations(report, out);
     if (report_fails_strict(report)) {
-        report_print_remarks(report->remarks, out);
+        report_print_remarks(report->remarks, report->source, out);
     }
     if (!report->is_allowed) {
         print_guesses(program_guesses(report->options->simulation.node_type),

@@ -2,14 +2,11 @@
 
 #include <ctype.h>
 #include <inttypes.h>
-#include <stdbool.h>
-#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/grid.h"
 #include "sim/base/text.h"
-#include "sim/scenario/units.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/triage/failure/failure.h"
 #include "tools/command/workers/runner/source.h"
@@ -18,9 +15,7 @@
 
 #define TABLE_INDENT 2u
 
-/* Each of the add_...() functions returns the size of what it has replaced at
- * the beginning of `at`, or 0 if it has added nothing. */
-
+/* Returns the size of the start of `at` that it has named, or 0. */
 static size_t add_item_name(struct sim_text *text, const char *at)
 {
     static const struct {
@@ -36,54 +31,6 @@ static size_t add_item_name(struct sim_text *text, const char *at)
         }
     }
     return 0;
-}
-
-/* The simulator writes "2.159916 s" for an instant, and "250ms" for a setting.
- */
-static size_t add_time(struct sim_text *text, const char *at, unsigned decimals)
-{
-    size_t n_digits = strspn(at, DIGITS ".");
-    bool is_instant = at[n_digits] == ' ';
-    const char *unit = at + n_digits + is_instant;
-    size_t unit_size = strspn(unit, "mus");
-    uint64_t us;
-    if (!isdigit((unsigned char)at[0]) || unit_size == 0 ||
-        isalnum((unsigned char)unit[unit_size]) ||
-        (is_instant && (unit[0] != 's' || strcspn(at, ".") > n_digits)) ||
-        !sim_read_duration(
-            sim_phrase("%.*s%.*s", (int)n_digits, at, (int)unit_size, unit)
-                .text,
-            UINT64_MAX / 2, &us)) {
-        return 0;
-    }
-
-    const struct sim_quantity instant = sim_instant(us, decimals);
-    bool is_too_short =
-        us > 0 && strcmp(instant.text, sim_instant(0, decimals).text) == 0;
-    sim_text_put(text, is_instant && !is_too_short ? instant.text
-                                                   : sim_span(us).text);
-    return (size_t)(unit - at) + unit_size;
-}
-
-char *wording_for_screen(const char *text, unsigned decimals)
-{
-    struct sim_text words = {0};
-    bool is_quoted = false;
-    sim_text_put(&words, "");
-    for (const char *at = text; *at != '\0';) {
-        size_t size = 0;
-        if (!is_quoted && (at == text || at[-1] == ' ' || at[-1] == '(')) {
-            size = add_item_name(&words, at);
-            size = size > 0 ? size : add_time(&words, at, decimals);
-        }
-        if (size == 0) {
-            is_quoted = is_quoted != (*at == '"');
-            sim_text_add(&words, "%c", *at);
-            size = 1;
-        }
-        at += size;
-    }
-    return words.bytes;
 }
 
 struct sim_phrase wording_of_pointer(const char *pointer)
@@ -139,11 +86,9 @@ static size_t sentence_size(const char *text)
     return stop != NULL ? (size_t)(stop - text) + 1 : strlen(text);
 }
 
-void wording_print(const char *text, unsigned decimals, unsigned indent,
-                   FILE *out)
+void wording_print(const char *text, unsigned indent, FILE *out)
 {
-    char *words = wording_for_screen(text, decimals);
-    for (const char *at = words; *at != '\0';) {
+    for (const char *at = text; *at != '\0';) {
         size_t size = sentence_size(at);
         char *sentence =
             sim_format("%.*s%s", (int)size, at, at[size - 1] == '.' ? "" : ".");
@@ -152,7 +97,6 @@ void wording_print(const char *text, unsigned decimals, unsigned indent,
         free(sentence);
         at += size + strspn(at + size, " ");
     }
-    free(words);
 }
 
 void wording_print_table(const struct sim_grid *grid, FILE *out)

@@ -1,5 +1,5 @@
-/* Prints the simulator's texts on a screen. Those texts are also in JSON and in
- * saved failures, where they have exact times and JSON pointers. */
+/* The words of a screen for what JSON has as data: failures, and places in a
+ * scenario. */
 #ifndef TOOLS_REPORT_WORDING_H
 #define TOOLS_REPORT_WORDING_H
 
@@ -9,11 +9,6 @@
 #include "sim/base/text.h"
 #include "tools/command/triage/failure/failure.h"
 #include "tools/command/workers/runner/source.h"
-
-/* Returns the text for a screen, to be freed. Its times have the screen's form,
- * with so many decimals, and "/faults/0" has become "fault 1". What stands in
- * double quotes stays as it is. */
-char *wording_for_screen(const char *text, unsigned decimals);
 
 /* Returns a name for a JSON pointer into a scenario: "fault 1" for "/faults/0",
  * and otherwise the key as --set takes it. */
@@ -33,9 +28,8 @@ struct wording_line {
 struct wording_line wording_of_failure(const struct failure *failure,
                                        const struct scenario_source *source);
 
-/* Prints wording_for_screen() with each sentence on lines of its own. */
-void wording_print(const char *text, unsigned decimals, unsigned indent,
-                   FILE *out);
+/* Prints a text with each sentence on lines of its own. */
+void wording_print(const char *text, unsigned indent, FILE *out);
 
 /* Prints a table below its title, unless it has no rows. */
 void wording_print_table(const struct sim_grid *grid, FILE *out);

@@ -170,18 +170,20 @@ Test(expect, a_leader_in_time)
         {500 * MS, 0, ""},
         {500 * MS, 500 * MS, ""},
         {500 * MS, 500 * MS + 1,
-         "/expect/leader_within: expected a leader within 500ms, saw the first "
-         "after 500.001ms: node 2, at 0.500001 s\n"},
+         "/expect/leader_within: expected a leader within 500 ms, saw the "
+         "first "
+         "after 500.001 ms: node 2, at 0.500 s\n"},
         {1500 * MS, 2 * S,
-         "/expect/leader_within: expected a leader within 1.5s, saw the first "
-         "after 2s: node 2, at 2 s\n"},
+         "/expect/leader_within: expected a leader within 1.5 s, saw the first "
+         "after 2 s: node 2, at 2.000 s\n"},
         {7, SIM_UNLIMITED,
-         "/expect/leader_within: expected a leader within 7us, saw none\n"},
+         "/expect/leader_within: expected a leader within 0.007 ms, saw "
+         "none\n"},
         {1000001, SIM_UNLIMITED,
-         "/expect/leader_within: expected a leader within 1.000001s, saw "
+         "/expect/leader_within: expected a leader within 1.000001 s, saw "
          "none\n"},
         {3600 * S, SIM_UNLIMITED,
-         "/expect/leader_within: expected a leader within 3600s, saw none\n"},
+         "/expect/leader_within: expected a leader within 3600 s, saw none\n"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct sim_expect expect = expect_of(NULL, 0);
@@ -282,14 +284,17 @@ Test(expect, stretches_that_the_run_did_not_reach)
         {1 * S, 2 * S, 2 * S, ""},
         {1 * S, SIM_UNLIMITED, 2 * S, ""},
         {1 * S, 2 * S, 2 * S - 1,
-         "/expect/during/0/until: the run ended at 1.999999s, before this time "
-         "window ends at 2s\n"},
+         "/expect/during/0/until: the run ended at 2.000 s, 0.001 ms before "
+         "this time "
+         "window ends\n"},
         {1 * S, 2 * S, 999 * MS,
-         "/expect/during/0/from: the run ended at 999ms, before this time "
-         "window begins at 1s\n"},
+         "/expect/during/0/from: the run ended at 0.999 s, 1 ms before this "
+         "time "
+         "window begins\n"},
         {1 * S, SIM_UNLIMITED, 999 * MS,
-         "/expect/during/0/from: the run ended at 999ms, before this time "
-         "window begins at 1s\n"},
+         "/expect/during/0/from: the run ended at 0.999 s, 1 ms before this "
+         "time "
+         "window begins\n"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct sim_expect_window during[] = {
@@ -353,17 +358,17 @@ Test(expect, a_leader_in_time_within_a_stretch)
         {500 * MS, 4 * S, ""},
         {1500 * MS, 4 * S, ""},
         {1600 * MS, 4 * S,
-         "/expect/during/0/leader_within: expected a leader within 500ms, saw "
-         "the first after 600ms: node 1, at 1.6 s\n"},
+         "/expect/during/0/leader_within: expected a leader within 500 ms, saw "
+         "the first after 600 ms: node 1, at 1.600 s\n"},
         {500 * MS, 700 * MS,
-         "/expect/during/0/leader_within: expected a leader within 500ms, saw "
+         "/expect/during/0/leader_within: expected a leader within 500 ms, saw "
          "none\n"},
         {2 * S, 4 * S,
-         "/expect/during/0/leader_within: expected a leader within 500ms, saw "
-         "none; node 1 became leader at 2 s, 0.5 s too late\n"},
+         "/expect/during/0/leader_within: expected a leader within 500 ms, saw "
+         "none; node 1 became leader at 2.000 s, 500 ms too late\n"},
         {2500 * MS, 4 * S,
-         "/expect/during/0/leader_within: expected a leader within 500ms, saw "
-         "none; node 1 became leader at 2.5 s, 1 s too late\n"},
+         "/expect/during/0/leader_within: expected a leader within 500 ms, saw "
+         "none; node 1 became leader at 2.500 s, 1 s too late\n"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct sim_expect_window during[] = {window_of(1 * S, 2 * S)};
@@ -544,7 +549,7 @@ Test(expect, the_voters_at_the_end_of_a_stretch)
     sample.members = &two;
     expect_end(tracker, 3 * S, &sample, NULL,
                "/expect/during/0/voters: expected voters 1, 2, 3 at the end, "
-               "saw 1, 2; the expected ones came at 1 s, just too late\n");
+               "saw 1, 2; the expected ones came at 1.000 s, just too late\n");
 }
 
 /* --- logs ---------------------------------------------------------------- */
@@ -638,10 +643,11 @@ Test(expect, logs_at_the_end_of_a_stretch)
     tips[1] = append(tree, SIM_ROOT, 3);
     sim_expect_advance(tracker, 2 * S, &sample);
     tips[1] = SIM_ROOT;
-    expect_end(tracker, 3 * S, &sample, NULL,
-               "/expect/during/0/log/0: expected node 1 to hold an entry of "
-               "term 3 at index 1, but its log ends at 0; it did at 1 s, just "
-               "too late\n");
+    expect_end(
+        tracker, 3 * S, &sample, NULL,
+        "/expect/during/0/log/0: expected node 1 to hold an entry of "
+        "term 3 at index 1, but its log ends at 0; it did at 1.000 s, just "
+        "too late\n");
     sim_log_tree_free(tree);
 }
 
@@ -686,13 +692,13 @@ Test(expect, what_comes_too_late_is_told_with_its_time)
     pass(tracker, 3 * S, &now, &next);
     expect_end(tracker, 4 * S, &now, NULL,
                "/expect/during/0/commits_at_least: expected at least 5 "
-               "commits, saw 4; commit 5 came at 1.2 s, 0.2 s too late\n"
+               "commits, saw 4; commit 5 came at 1.200 s, 200 ms too late\n"
                "/expect/during/0/reads_at_least: expected at least 1 read, saw "
-               "0; it came at 2 s, 1 s too late\n"
+               "0; it came at 2.000 s, 1 s too late\n"
                "/expect/during/0/write_errors_at_least: expected at least 3 "
                "write errors, saw 0\n"
                "/expect/during/0/leader: expected leader 3 at the end, saw "
-               "leader 1; node 3 became leader at 1.2 s, 0.2 s too late\n");
+               "leader 1; node 3 became leader at 1.200 s, 200 ms too late\n");
 }
 
 Test(expect, what_heals_is_told_and_who_led_before)
@@ -711,10 +717,10 @@ Test(expect, what_heals_is_told_and_who_led_before)
     pass(tracker, 1100 * MS, &now, &next);
     expect_end(tracker, 1200 * MS, &now, NULL,
                "/expect/commits_at_least: expected at least 9 commits, saw 0; "
-               "commit 9 came at 1.1 s, 0.1 s too late, when all faults had "
+               "commit 9 came at 1.100 s, 100 ms too late, when all faults had "
                "ended\n"
                "/expect/leader: expected leader 2 at the end, saw leader 1; "
-               "node 2 led until 0.5 s\n");
+               "node 2 led until 0.500 s\n");
 }
 
 /* --- the list ------------------------------------------------------------ */
@@ -885,14 +891,15 @@ Test(expect, an_election_within_a_stretch)
         const char *unmet;
     } cases[] = {
         {500 * MS, "/expect/during/0/new_leader_within: expected a new leader "
-                   "within 500ms, but none was elected\n"},
+                   "within 500 ms, but none was elected\n"},
         {1500 * MS, ""},
         {1600 * MS, "/expect/during/0/new_leader_within: expected a new leader "
-                    "within 500ms, saw the first after 600ms: node 2, at "
-                    "1.6 s\n"},
-        {2500 * MS, "/expect/during/0/new_leader_within: expected a new leader "
-                    "within 500ms, but none was elected; it came at 2.5 s, 1 s "
-                    "too late\n"},
+                    "within 500 ms, saw the first after 600 ms: node 2, at "
+                    "1.600 s\n"},
+        {2500 * MS,
+         "/expect/during/0/new_leader_within: expected a new leader "
+         "within 500 ms, but none was elected; it came at 2.500 s, 1 s "
+         "too late\n"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct sim_expect_window during[] = {window_of(1 * S, 2 * S)};

@@ -31,7 +31,7 @@ Test(expect_responses, are_met_or_missed)
     } cases[] = {
         {"", "'answered_within': '600ms', 'answers_at_least': 400", NULL, ""},
         {"", "'answered_within': '500ms'", "/expect/answered_within",
-         "expected an answer to each operation within 500ms, but 4 of "},
+         "expected an answer to each operation within 500 ms, but 4 of "},
         {"", "'answers_at_least': 4000", "/expect/answers_at_least",
          "expected at least 4000 answers, saw "},
         /* Only what lies in the window counts. */
@@ -78,13 +78,13 @@ Test(expect_responses, are_late_for_a_reason)
         const char *keys, *reason;
     } cases[] = {
         {"'disk': {'fsync': '30ms'}",
-         "a write can take 0.030020 s on the disks of nodes 1, 2, 3"},
+         "a write can take 30.02 ms on the disks of nodes 1, 2, 3"},
         {"'disk': {'by_node': [{'nodes': 1, 'fsync': '30ms'}]}",
-         "a write can take 0.030020 s on the disk of node 1"},
+         "a write can take 30.02 ms on the disk of node 1"},
         {"'network': {'delay': '30ms'}",
-         "a message can take 0.030000 s between nodes 1, 2, 3"},
+         "a message can take 30 ms between nodes 1, 2, 3"},
         {"'workload': {'delay': '30ms'}",
-         "a message can take 0.030000 s between a client and a server"},
+         "a message can take 30 ms between a client and a server"},
         {"'disk': {'fsync': '1ms'}, 'nemeses': [{'every': '1s', 'until':"
          " '1.5s', 'disk': {'nodes': [2, 3], 'fsync': '30ms'}}]",
          "a fault made the disks of nodes 2, 3 slow or unusable"},

@@ -175,8 +175,8 @@ Test(checker, keeps_the_first_violation)
     const struct sim_violation *violation = sim_checker_violation(c->checker);
     cr_assert_str_eq(violation->text,
                      "Election Safety (paper, Figure 3) was violated at "
-                     "0.006000 s: node 2 became leader of term 3, but node 1 "
-                     "had already been elected in that term, at 0.003000 s.");
+                     "0.006 s: node 2 became leader of term 3, but node 1 "
+                     "had already been elected in that term, at 0.003 s.");
     cr_assert_eq(violation->step, 6);
     cr_assert_eq(violation->n_nodes, 2);
     cr_assert_eq(violation->nodes[0], 1);
@@ -219,7 +219,7 @@ Test(checker, linearizability)
             cr_assert_str_eq(
                 sim_checker_violation(c->checker)->text,
                 "Linearizability (dissertation, 6.3 and 6.4) was violated "
-                "(checked at 0.000000 s): key k1: two reads disagree.");
+                "(checked at 0.000 s): key k1: two reads disagree.");
         }
         paper_finish(c, broken ? SIM_LINEARIZABILITY : HOLDS);
     }

@@ -75,8 +75,8 @@ Test(waits, a_wait_lasts_until_the_answer_and_names_the_silent_node)
     cr_assert_eq(wait->node, 1);
     cr_assert_eq(wait->end, SIM_WAIT_ANSWERED);
     cr_assert_str_eq(sim_wait_describe(wait, text),
-                     "client 1 waited 0.507000 s to set x, from 1.000000 s to "
-                     "1.507000 s: node 1 did not answer for 0.500000 s");
+                     "client 1 waited 507 ms to set x, from 1.000 s to "
+                     "1.507 s: node 1 did not answer for 500 ms");
     struct sim_latency latency =
         sim_clients_latency(clients, SIM_OPERATION_SET);
     cr_assert_eq(latency.count, 1);

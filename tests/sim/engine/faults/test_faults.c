@@ -394,13 +394,13 @@ Test(faults, a_step_that_waits_in_vain_says_for_what_and_since_when)
                 " 'optional': true, 'crash': 3}, {'when': {'committed': 20},"
                 " 'crash': 2}"),
          "/faults/2",
-         {"it is waiting for /faults/1, then for {\"committed\": 20}, which "
+         {"it is waiting for fault 2, then for {\"committed\": 20}, which "
           "was last true",
           NULL, NULL}},
         {DURING("{'when': {'term_reached': 1000}, 'optional': true,"
                 " 'crash': 3}, {'after': '1s', 'crash': 2}"),
          "/faults/1",
-         {"never happened: it is waiting for /faults/0", NULL, NULL}},
+         {"never happened: it is waiting for fault 1", NULL, NULL}},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct sim_run_result result = harness_run(cases[i].text, 1, NULL);

@@ -238,7 +238,7 @@ Test(missed, what_slows_commits_is_reported)
                  "{'during': [{'from': '2s', 'until': '4s', "
                  "'commits_at_least': 100}]}",
          .lines = {"disk: 2 3 (/faults/0), until 4.000000 s: storing an entry "
-                   "takes 0."}},
+                   "takes 6"}},
         {.body = "'duration': '6s', 'faults': [{'at': '2s', 'crash': [2, 3], "
                  "'lost_writes': 'all', 'for': '300ms'}]",
          .lines = {"lost writes: the disk of node 2", "restart: node 2"}},
@@ -444,7 +444,7 @@ Test(missed, late_answers_are_counted_by_their_reasons)
              "'150ms'}, 'for': '3s'}, {'at': '6s', 'crash': 'leader', 'for': "
              "'1s'}], 'expect': {'answered_within': '60ms'}",
          .lines = {"disk: 1 2 3 (/faults/0), until 5.000000 s: storing an "
-                   "entry takes 0.2"}},
+                   "entry takes 2"}},
     };
     EXPECT_CASES(cases);
 }

@@ -30,7 +30,7 @@ static struct sim_phrase format_ratio(uint64_t a, uint64_t b)
 
 static struct sim_phrase format_seconds(bool known, uint64_t time_us)
 {
-    return sim_phrase("%s", known ? sim_seconds_cut(time_us, 3).text : "-");
+    return sim_phrase("%s", known ? sim_span_beside(time_us, 0).text : "-");
 }
 
 /* Returns a grid with the column `first`, and one more for each node. */
@@ -89,8 +89,9 @@ static void add_worst_result(struct sim_text *text,
         if (id->rule[0] != '\0') {
             sim_text_add(text, "breaks %s", id->rule);
         } else {
-            sim_text_add(text, "misses %s",
-                         failure_pointer(&id->unmet[0]).text);
+            sim_text_add(
+                text, "misses %s",
+                wording_of_pointer(failure_pointer(&id->unmet[0]).text).text);
         }
         if (cell->first.lacks_optional != 0) {
             sim_text_put(text, " (lacks ");
@@ -240,7 +241,7 @@ static struct sim_phrase longest_recovery(const struct outcome_metrics *all)
     if (all->unrecovered > 0 &&
         all->unrecovered_us >= all->longest_recovery_us) {
         return sim_phrase("not recovered after %s",
-                          sim_seconds_cut(all->unrecovered_us, 3).text);
+                          sim_span_beside(all->unrecovered_us, 0).text);
     }
     return format_seconds(all->recoveries > 0, all->longest_recovery_us);
 }

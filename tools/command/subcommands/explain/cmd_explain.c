@@ -400,7 +400,7 @@ static void print_untraced_rule(const struct explanation *explanation,
     char *rule = describe_rule(narrative, explanation->outcome.result.violated,
                                has_table);
     print_heading("Another observation", out);
-    wording_print(rule, explanation->tables.decimals, 4, out);
+    wording_print(rule, 4, out);
     free(rule);
 
     if (!explanation->all) {
@@ -570,7 +570,8 @@ static void explain_as_text(struct explanation *explanation,
     print_title(explanation, !is_short, out);
     if (narrative == NULL) {
         print_no_failure(explanation, out);
-        report_print_remarks(&explanation->remarks, out);
+        report_print_remarks(&explanation->remarks,
+                             &explanation->subject.source, out);
         return;
     }
 
@@ -589,7 +590,8 @@ static void explain_as_text(struct explanation *explanation,
         print_when_decided(&explanation->inevitability, out);
     }
     if (!is_short) {
-        report_print_remarks(&explanation->remarks, out);
+        report_print_remarks(&explanation->remarks,
+                             &explanation->subject.source, out);
     }
     print_ending(explanation, out);
 }

@@ -20,7 +20,7 @@ typedef void printer(const struct explained_stall *stall, FILE *out);
 static void print_rule(const struct explained_stall *stall, FILE *out)
 {
     if (stall->rule != NULL) {
-        wording_print(stall->rule, stall->tables->decimals, INDENT, out);
+        wording_print(stall->rule, INDENT, out);
     }
 }
 

@@ -54,7 +54,8 @@ static char *describe_limits(const struct report *report, const char *prefix)
     for (size_t i = 0; i < report->remarks->count; i++) {
         const struct sim_remark *remark = &report->remarks->items[i];
         if (limits_claim(report, remark)) {
-            sim_text_add(&text, "%s: %s: %s%s\n", prefix, remark->pointer,
+            sim_text_add(&text, "%s: %s: %s%s\n", prefix,
+                         wording_of_place(remark->pointer, report->source).text,
                          remark_counts_prefix(remark->kind), remark->text);
         }
     }

@@ -17,10 +17,11 @@
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/run/run.h"
 #include "tools/command/workers/runner/runner.h"
+#include "tools/command/workers/runner/source.h"
 
 struct scenario_file {
     const char *path;
-    struct input_text text;           /* Read once: it may be standard input. */
+    struct scenario_source source;    /* Read once: it may be standard input. */
     struct sim_scenario_text *parsed; /* NULL if the text is not JSON. */
     bool is_composed;                 /* The text is made anew for each seed. */
     uint64_t seed;                    /* The seed for which it was read. */
@@ -70,19 +71,24 @@ static bool read_file(struct seed_loop *loop, int i, uint64_t seed)
     if (bytes == NULL) {
         return false;
     }
-    if (loop->files[i].text.bytes == NULL) {
+    if (loop->files[i].source.edited.bytes == NULL) {
         loop->files[i].demands =
             demands_of(path, &(struct input_text){bytes, size}, &request.set);
     }
-    bytes = run_request_edit(&request, path, bytes, &size);
-    if (bytes == NULL) {
+    struct scenario_source source =
+        scenario_source_of(&request, path, bytes, size);
+    if (source.edited.bytes == NULL) {
+        scenario_source_clear(&source);
         return false;
     }
-    sim_scenario_text_free(loop->files[i].parsed);
-    free((char *)loop->files[i].text.bytes);
-    loop->files[i].text = (struct input_text){.bytes = bytes, .size = size};
-    loop->files[i].seed = seed;
-    loop->files[i].parsed = sim_scenario_text_new(bytes, size);
+    struct scenario_file *file = &loop->files[i];
+    sim_scenario_text_free(file->parsed);
+    scenario_source_clear(&file->source);
+    file->source = source;
+    file->remarks.source = &file->source;
+    file->seed = seed;
+    file->parsed =
+        sim_scenario_text_new(source.edited.bytes, source.edited.size);
     if (!loop->run->mode.is_brief || loop->run->request.trace != NULL) {
         sim_scenario_text_note_drawn(loop->files[i].parsed);
     }
@@ -103,9 +109,11 @@ static struct sim_scenario *begin_run(struct seed_loop *loop, int i,
 {
     struct run *run = loop->run;
     run->guide = loop->files[i].guide;
+    run->source = &loop->files[i].source;
     struct sim_scenario *scenario =
         guide_scenario(run->guide, loop->files[i].parsed, seed, &run->request);
-    run_set_current(run, loop->files[i].path, &loop->files[i].text, seed);
+    run_set_current(run, loop->files[i].path, &loop->files[i].source.edited,
+                    seed);
     return scenario;
 }
 
@@ -142,8 +150,9 @@ static enum exit_code run_one(struct seed_loop *loop, int i, uint64_t seed)
     }
     struct sim_scenario *scenario = begin_run(loop, i, seed);
     if (scenario == NULL) { /* it says why */
-        scenario = input_parse(loop->files[i].path, loop->files[i].text.bytes,
-                               loop->files[i].text.size, &seed);
+        scenario =
+            input_parse(loop->files[i].path, loop->files[i].source.edited.bytes,
+                        loop->files[i].source.edited.size, &seed);
     }
     if (scenario == NULL) {
         return EXIT_BAD_INPUT;
@@ -157,8 +166,8 @@ static enum exit_code run_one(struct seed_loop *loop, int i, uint64_t seed)
         if (seed == loop->seeds.first) {
             run_add_origin(run, loop->files[i].path, scenario);
         }
-        code = run_scenario(run, loop->files[i].path, &loop->files[i].text,
-                            scenario, seed);
+        code = run_scenario(run, loop->files[i].path,
+                            &loop->files[i].source.edited, scenario, seed);
         run->state->n_done++;
         loop->n_double_checked +=
             run_request_is_twice(&run->request, seed) ? 1 : 0;
@@ -359,13 +368,14 @@ enum exit_code run_seeds(struct run *run, const char *const *files, int count)
     run->bar.wanted = run->bar.wanted && !run->request.quiet;
     runner_catch_interrupt();
     *run->state = (struct run_state){.io_failed = false};
-    run_set_current(run, files[0], &loop.files[0].text, loop.seeds.first);
+    run_set_current(run, files[0], &loop.files[0].source.edited,
+                    loop.seeds.first);
     if (read_all_files(&loop) && !run_isolated(run, &loop.base, &code)) {
         print_end_by_death(run);
     }
     for (int i = 0; i < count; i++) {
         sim_scenario_text_free(loop.files[i].parsed);
-        free((char *)loop.files[i].text.bytes);
+        scenario_source_clear(&loop.files[i].source);
         remark_counts_clear(&loop.files[i].remarks);
         sim_remarks_clear(&loop.files[i].changes);
         demands_clear(&loop.files[i].demands);

@@ -38,6 +38,7 @@ static bool read_scenario(struct sweep *sweep, uint32_t i)
     }
     scenario->source =
         scenario_source_of(&sweep->options.request, path, bytes, size);
+    scenario->remarks.source = &scenario->source;
     const struct input_text *text = &scenario->source.edited;
     if (text->bytes == NULL) {
         return false;

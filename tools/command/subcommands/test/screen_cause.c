@@ -9,7 +9,6 @@
 #include "sim/base/text.h"
 #include "sim/checks/rules/rules.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/report/wording.h"
 #include "tools/command/search/plan/topics.h"
 #include "tools/command/search/plan/verdict.h"
 #include "tools/command/subcommands/test/screen.h"
@@ -203,13 +202,7 @@ void test_print_waiver(const struct finding *cause, FILE *out)
 
 void test_print_description(const struct finding *cause, FILE *out)
 {
-    const struct finding_example *example = &cause->example;
-    /* The text of a stall gets the form of the times in its tables. */
-    char *text = example->run.diagnosis.clue != NULL
-                     ? wording_for_screen(example->text, SIM_USUAL_DECIMALS)
-                     : sim_strdup(example->text);
-    terminal_wrap(out, text, INDENT, terminal_width(out));
-    free(text);
+    terminal_wrap(out, cause->example.text, INDENT, terminal_width(out));
 }
 
 const char *test_tables_of(const struct finding *cause)

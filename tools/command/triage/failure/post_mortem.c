@@ -106,7 +106,7 @@ const char *death_describe(const struct death *death,
     }
     if (at->step > 0) {
         sim_text_add(&text, " in step %" PRIu64 " at %s", at->step,
-                     sim_seconds(at->time_us).text);
+                     sim_time(at->time_us).text);
     }
     sim_text_add(&text, ": %s", death->how);
     return message;
