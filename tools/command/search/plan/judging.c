@@ -9,7 +9,6 @@
 #include "tools/command/triage/causes/decision.h"
 #include "tools/command/triage/causes/findings.h"
 #include "tools/command/triage/causes/reference.h"
-#include "tools/command/workers/runner/runner.h"
 
 /* With --no-shrink, a run is not repeated if it has more than the search's
  * steps divided by this, and more than the minimum. */
@@ -97,21 +96,11 @@ static bool compares_early(const struct test *test)
            (!test->reference.is_shard || test->has_hung);
 }
 
-/* A rate may fall again, so it counts only if it can end the search. */
-static struct criteria criteria_so_far(const struct test *test)
-{
-    return (struct criteria){.baseline = &test->reference.baseline,
-                             .skips_rates = !compares_early(test),
-                             .accepts_all = test->reference.baseline.updates};
-}
-
 void test_judge(const struct test *test, struct finding *finding)
 {
-    const struct criteria criteria = criteria_so_far(test);
-    reference_describe(&test->reference, &test->verdict.findings, finding,
-                       test_topics[finding->example.topic].kind ==
-                           TOPIC_FOLLOW_UP);
-    decision_judge(&test->verdict.findings, finding, &criteria);
+    reference_judge(&test->reference, &test->verdict.findings, finding,
+                    test_topics[finding->example.topic].kind ==
+                        TOPIC_FOLLOW_UP);
 }
 
 /* Harm tells more than a broken rule. So a rule's runs neither end the search
@@ -131,7 +120,9 @@ static uint64_t count_runs_before_attacks(const struct test *test)
 
 void test_decide_so_far(struct test *test)
 {
-    const struct criteria criteria = criteria_so_far(test);
+    struct criteria criteria = reference_criteria(&test->reference);
+    /* A rate may fall again, so it counts only if it can end the search. */
+    criteria.skips_rates = !compares_early(test);
     struct topic_list topics = test_topic_list(&test->verdict);
     test->verdict.decision =
         decision_make(&test->verdict.findings, &topics, &criteria);
@@ -159,16 +150,14 @@ void test_finish_reference(struct test *test)
     }
     const struct test_tracer tracer = test_tracer_of(test);
     struct topic_list topics = test_topic_list(&test->verdict);
-    findings_sort(&test->verdict.findings);
-    bool good = reference_finish(&test->reference, &tracer.base,
-                                 &test->verdict.findings, &topics);
+    enum driver_end end = reference_finish(&test->reference, &tracer.base,
+                                           &test->verdict.findings, &topics);
     free(topics.items);
 
     test_decide_so_far(test);
     test->n_left_open = test->verdict.decision.open_runs;
-    if (!good) {
-        test->end =
-            runner_is_interrupted() ? DRIVER_INTERRUPTED : DRIVER_GIVEN_UP;
+    if (end != DRIVER_DONE) {
+        test->end = end;
     } else if (test_has_enough(test)) {
         test->end = DRIVER_STOPPED;
     }

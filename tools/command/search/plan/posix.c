@@ -81,7 +81,6 @@ static bool record_posix_run(struct test_stage *self,
     diagnosis_clear(&run->diagnosis); /* It is about the harm. */
     failure_read(&finding.id, "expectation", "", "/expect/keeps_rules",
                  RULE_FOLDER_SYNCED);
-    finding.is_allowed = failure_is_allowed(&finding.id, &test->request.allow);
     finding.identity = identity_of(&(struct failed_run){.id = finding.id});
     test_judge(test, &finding);
     finding.runs[source->topic] = 1;

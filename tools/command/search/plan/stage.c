@@ -99,7 +99,6 @@ static struct finding finding_of(const struct test *test,
     struct finding finding =
         finding_of_run(failure, source->name, source->topic, test_n_topics);
     struct finding_example *example = &finding.example;
-    finding.is_allowed = failure_is_allowed(&failure->id, &test->request.allow);
     example->position = source->entry;
     example->faults = faults != NULL ? sim_strdup(faults) : NULL;
     example->file = source->file;
@@ -142,25 +141,23 @@ static bool take_finding(struct test *test, struct finding finding)
            (!finding.may_be_old || finding.fails);
 }
 
-/* Adds the run's failures, except those that may only follow from one that
- * fails. A shard keeps those too, for an update by `merge`. Returns whether the
- * run has ended in a failure that says nothing new. */
+/* Adds the run's failures. Returns whether it has ended in one that says
+ * nothing new. */
 static bool take_failures(struct test *test, const struct test_source *source,
                           const struct outcome *outcome, const char *faults)
 {
-    bool keeps_all =
-        test->budget.shards > 1 && reference_is_given(&test->reference);
     bool is_repeat = false;
     const struct failed_run *failing = NULL;
     const struct failed_run *run;
-    for (size_t i = 0; (run = outcome_failure_at(outcome, i)) != NULL; i++) {
+    size_t at = 0;
+    while ((run = reference_next_failure(&test->reference, outcome, failing,
+                                         &at)) != NULL) {
         bool is_rule = run->id.rule[0] != '\0';
-        if ((failing != NULL && outcome_may_follow(failing, run)) ||
-            (is_rule && repeats_rule(test, source, run))) {
+        if (is_rule && repeats_rule(test, source, run)) {
             continue;
         }
         struct finding finding = finding_of(test, source, run, faults);
-        failing = finding.fails && !keeps_all ? run : failing;
+        failing = finding.fails ? run : failing;
         bool is_old_news = take_finding(test, finding);
         is_repeat |= is_old_news && run == outcome->failure && !is_rule;
         /* Neither an attack nor a run that a failure has ended is attacked. */
@@ -336,13 +333,9 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
                           stage->test->budget)) {
         stage->items[batch->item].request.seeds.range.last = batch->seeds.last;
     }
-    stage->n_seeds_done[batch->item] =
-        batch->seeds.last -
-        stage->items[batch->item].request.seeds.range.first + 1;
     if (driver->end == DRIVER_DONE &&
         (test_awaits_comparison(stage->test) || awaits_attacks(stage))) {
-        stage->is_paused = true;
-        driver_stop(driver);
+        plan_pause(self, driver);
     }
     if (driver->end != DRIVER_DONE || !is_preview_due(stage->test)) {
         return;
@@ -350,8 +343,7 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
     /* An explanation needs a pause, or the workers that wait meanwhile would be
      * taken for hung. --runs promises the same runs in the same order. */
     if (stage->test->budget.runs == 0 || stage->can_pause) {
-        stage->is_paused = true;
-        driver_stop(driver);
+        plan_pause(self, driver);
     } else {
         stage->test->preview(stage->test, false);
     }
@@ -411,6 +403,27 @@ static void take_turn(struct plan *self, struct driver *driver)
     }
 }
 
+/* Does what a stage has paused for. */
+static enum driver_end catch_up(struct plan *self, bool has_runs)
+{
+    struct test_stage *stage = (struct test_stage *)self;
+    struct test *test = stage->test;
+    if (awaits_attacks(stage)) {
+        test_follow_up(test);
+    }
+    if (test_awaits_comparison(test)) {
+        test_finish_reference(test);
+    }
+    if (test->end != DRIVER_DONE) {
+        return test->end;
+    }
+    if (has_runs && is_preview_due(test)) {
+        test->preview(test, true);
+    }
+    stage->is_late = has_runs && is_out_of_time(stage);
+    return stage->is_late ? DRIVER_STOPPED : DRIVER_DONE;
+}
+
 /* --- a stage -------------------------------------------------------------- */
 
 struct test_stage test_stage_new(struct test *test, bool is_required)
@@ -420,6 +433,7 @@ struct test_stage test_stage_new(struct test *test, bool is_required)
                                .is_required = is_required,
                                .can_pause = true};
     stage.plan.take = take_batch;
+    stage.plan.between_runs = catch_up;
     stage.plan.on_tick = take_turn;
     /* A hang that nothing can excuse ends the test. */
     stage.plan.hang_ends_batch =
@@ -450,61 +464,12 @@ struct plan_item *test_stage_add(struct test_stage *stage,
     return item;
 }
 
-/* Leaves in the stage only the seeds that have not been run. */
-static void drop_done_seeds(struct test_stage *stage)
-{
-    size_t n_kept = 0;
-    for (size_t i = 0; i < stage->plan.n_items; i++) {
-        struct seeds *seeds = &stage->items[i].request.seeds.range;
-        if (stage->n_seeds_done[i] > seeds->last - seeds->first) {
-            free((char *)stage->items[i].path);
-        } else {
-            seeds->first += stage->n_seeds_done[i];
-            stage->items[n_kept] = stage->items[i];
-            stage->sources[n_kept++] = stage->sources[i];
-        }
-    }
-    stage->plan.n_items = n_kept;
-}
-
-/* Runs the stage to its end, or until it pauses. */
-static void run_until_pause(struct test_stage *stage)
-{
-    struct test *test = stage->test;
-    bool has_runs = stage->plan.n_items > 0;
-    if (awaits_attacks(stage)) {
-        test_follow_up(test);
-    }
-    if (test_awaits_comparison(test)) {
-        test_finish_reference(test);
-    }
-    if (test->end != DRIVER_DONE) {
-        return;
-    }
-    if (has_runs && is_preview_due(test)) {
-        test->preview(test, true);
-    }
-    stage->is_paused = false;
-    stage->is_late = has_runs && is_out_of_time(stage);
-    if (stage->is_late) {
-        return;
-    }
-    stage->n_seeds_done = sim_calloc(stage->plan.n_items + 1, sizeof(uint64_t));
-    test->end = plan_run(&stage->plan);
-    if (stage->is_paused && test->end == DRIVER_STOPPED) {
-        test->end = DRIVER_DONE;
-        drop_done_seeds(stage);
-    }
-    free(stage->n_seeds_done);
-}
-
 bool test_stage_run(struct test_stage *stage)
 {
     struct test *test = stage->test;
     stage->plan.items = stage->items;
-    for (bool goes_on = true; goes_on && test->end == DRIVER_DONE;
-         goes_on = stage->is_paused) {
-        run_until_pause(stage);
+    if (test->end == DRIVER_DONE) {
+        test->end = plan_run(&stage->plan);
     }
     if (test->end == DRIVER_STOPPED ||
         (stage->is_late && test->end == DRIVER_GIVEN_UP &&

@@ -22,12 +22,10 @@ struct test_stage {
 
     struct plan_item *items; /* Each is one scenario with a range of seeds. */
     struct test_source *sources; /* The scenario of each item. */
-    uint64_t *n_seeds_done; /* For each item, the number of seeds dealt with. */
     size_t items_capacity, sources_capacity;
     /* Whether stopping and resuming keeps the runs' order: one seed an item. */
     bool can_pause;
     bool attacks_at_once; /* It pauses for the first attacks on each rule. */
-    bool is_paused;       /* Whether it has stopped, and is going to resume. */
 };
 
 /* Returns a stage without runs. Its runs are not divided among machines. */

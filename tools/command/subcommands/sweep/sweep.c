@@ -11,7 +11,6 @@
 #include "tools/command/cli/folder.h"
 #include "tools/command/cli/progress_bar.h"
 #include "tools/command/cli/strvec.h"
-#include "tools/command/cli/wall_clock.h"
 #include "tools/command/host/program/program.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/triage/causes/file_probe.h"
@@ -24,7 +23,6 @@
 #include "tools/command/workers/jobs/outcome.h"
 #include "tools/command/workers/runner/batches.h"
 #include "tools/command/workers/runner/request.h"
-#include "tools/command/workers/runner/runner.h"
 
 /* A pause ends the runs that are under way, so the next one comes only after
  * this many times as many. */
@@ -37,9 +35,6 @@ struct sweeper {
     struct strvec before; /* Files in the failure folder at the start. */
     bool cannot_save;
     uint64_t next_pause; /* Runs after which open findings may be settled. */
-    bool is_paused; /* It has stopped for that, after a round of all scenarios.
-                     */
-    uint64_t next_seed; /* Where it goes on then. */
 };
 
 /* Returns the scenario as the failed run had it. Free its `bytes`. */
@@ -121,22 +116,13 @@ static char *repeat_of(const struct sweep_options *options, const char *path,
     return run_request_command(&single, options->program, "run", path);
 }
 
-static struct criteria criteria_so_far(const struct sweep *sweep)
-{
-    const struct baseline *baseline = &sweep->options.reference->baseline;
-    return (struct criteria){
-        baseline, .is_sweep = true,
-        .skips_rates =
-            sweep->options.reference->is_shard, /* It needs them all. */
-        .accepts_all = baseline->updates};
-}
-
 /* Makes the decision on the runs so far, and returns whether it has the
  * failures that --stop-after asks for. */
 static bool has_enough(struct sweep *sweep)
 {
     struct sweep_report *report = &sweep->report;
-    const struct criteria criteria = criteria_so_far(sweep);
+    const struct criteria criteria =
+        reference_criteria(sweep->options.reference);
     struct topic_list topics = sweep_topic_list(report);
     report->decision = decision_make(&report->findings, &topics, &criteria);
     free(topics.items);
@@ -154,19 +140,14 @@ static bool add_finding(struct sweep *sweep, size_t item,
                                             sweep->report.n_scenarios);
     failed_run_set(&finding.example.run.repro_command,
                    repeat_of(&sweep->options, path, failure));
-    const struct criteria criteria = criteria_so_far(sweep);
-    finding.is_allowed =
-        failure_is_allowed(&failure->id, &sweep->options.request.allow);
-    reference_describe(sweep->options.reference, &sweep->report.findings,
-                       &finding, false);
-    decision_judge(&sweep->report.findings, &finding, &criteria);
+    reference_judge(sweep->options.reference, &sweep->report.findings, &finding,
+                    false);
     findings_add(&sweep->report.findings, finding);
     return finding.fails;
 }
 
-/* Adds the run's failures, except those that may only follow from a new one. A
- * shard keeps those too, for an update by `merge`. Returns the first that is
- * new, or NULL. A secondary one needs a run of its own, and is listed later. */
+/* Adds the run's failures to the findings. Returns the first that is new, or
+ * NULL. A secondary one needs a run of its own, and is listed later. */
 static const struct failed_run *new_failure_of(struct sweep *sweep, size_t item,
                                                const struct outcome *outcome)
 {
@@ -175,10 +156,10 @@ static const struct failed_run *new_failure_of(struct sweep *sweep, size_t item,
     }
     const struct failed_run *first = NULL;
     const struct failed_run *run;
-    bool is_shard = sweep->report.shards.count > 1;
-    for (size_t i = 0; (run = outcome_failure_at(outcome, i)) != NULL; i++) {
-        if ((first == NULL || is_shard || !outcome_may_follow(first, run)) &&
-            add_finding(sweep, item, run) && first == NULL) {
+    size_t at = 0;
+    while ((run = reference_next_failure(sweep->options.reference, outcome,
+                                         first, &at)) != NULL) {
+        if (add_finding(sweep, item, run) && first == NULL) {
             first = run;
         }
     }
@@ -271,9 +252,7 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
                sweep_report_runs(&sweep->report) >= sweeper->next_pause &&
                batch->item + 1 == self->n_items &&
                batch->seeds.last < sweep->options.seeds.last) {
-        sweeper->is_paused = true;
-        sweeper->next_seed = batch->seeds.last + 1;
-        driver_stop(driver);
+        plan_pause(self, driver);
     }
 }
 
@@ -334,46 +313,41 @@ static struct sweep_tracer tracer_of(struct sweep *sweep)
         &sweep->report};
 }
 
-static void finish_reference(struct sweep *sweep, const struct tracer *tracer)
+static enum driver_end finish_reference(struct sweep *sweep)
 {
+    const struct sweep_tracer tracer = tracer_of(sweep);
     struct topic_list topics = sweep_topic_list(&sweep->report);
-    findings_sort(&sweep->report.findings);
-    if (!reference_finish(sweep->options.reference, tracer,
-                          &sweep->report.findings, &topics)) {
-        sweep->end =
-            runner_is_interrupted() ? DRIVER_INTERRUPTED : DRIVER_GIVEN_UP;
-    }
+    enum driver_end end =
+        reference_finish(sweep->options.reference, &tracer.base,
+                         &sweep->report.findings, &topics);
     free(topics.items);
+    return end;
 }
 
-/* Runs the plan. With --stop-after, it pauses to look for failures in the other
+/* With --stop-after, a sweep pauses to look for its failures in the other
  * build, because only a new one counts. A shard does not, because another shard
  * may show a failure to be old. */
-static void run_plan(struct sweeper *sweeper, struct plan_item *items,
-                     const struct tracer *tracer)
+static enum driver_end compare_in_pause(struct plan *self, bool has_runs)
+{
+    (void)has_runs;
+    struct sweeper *sweeper = (struct sweeper *)self;
+    struct sweep *sweep = sweeper->sweep;
+    if (!self->is_paused) {
+        return DRIVER_DONE;
+    }
+    sweeper->next_pause = PAUSE_FACTOR * sweep_report_runs(&sweep->report);
+    enum driver_end end = finish_reference(sweep);
+    return end == DRIVER_DONE && has_enough(sweep) ? DRIVER_STOPPED : end;
+}
+
+static void run_plan(struct sweeper *sweeper)
 {
     struct sweep *sweep = sweeper->sweep;
-    uint64_t end_us = wall_clock_us() + sweeper->plan.time_us;
     sweep->end = plan_run(&sweeper->plan);
-    while (sweep->end == DRIVER_STOPPED && sweeper->is_paused) {
-        finish_reference(sweep, tracer);
-        if (sweep->end != DRIVER_STOPPED || has_enough(sweep)) {
-            return;
-        }
-
-        for (size_t i = 0; i < sweeper->plan.n_items; i++) {
-            items[i].request.seeds.range.first = sweeper->next_seed;
-        }
-        if (sweeper->plan.time_us > 0) {
-            uint64_t now_us = wall_clock_us();
-            sweeper->plan.time_us = end_us > now_us ? end_us - now_us : 1;
-        }
-        sweeper->is_paused = false;
-        sweeper->next_pause = PAUSE_FACTOR * sweep_report_runs(&sweep->report);
-        sweep->end = plan_run(&sweeper->plan);
-    }
-    if (sweep->end == DRIVER_DONE || sweep->end == DRIVER_STOPPED) {
-        finish_reference(sweep, tracer);
+    if ((sweep->end == DRIVER_DONE || sweep->end == DRIVER_STOPPED) &&
+        !sweeper->plan.is_paused) {
+        enum driver_end end = finish_reference(sweep);
+        sweep->end = end != DRIVER_DONE ? end : sweep->end;
     }
 }
 
@@ -407,12 +381,13 @@ void sweep_run(struct sweep *sweep)
     sweeper.plan.items = items;
     sweeper.plan.n_items = options->n_scenarios;
     sweeper.plan.take = take_batch;
+    sweeper.plan.between_runs = compare_in_pause;
     if (!sweep_has_reference(&sweep->report)) {
         sweeper.plan.note_death = save_death;
         sweeper.plan.wants_last_steps = true;
     }
     sweeper.plan.progress = options->request.quiet ? PLAN_QUIET : PLAN_LINES;
-    run_plan(&sweeper, items, &tracer.base);
+    run_plan(&sweeper);
     sweep__look_for_changes(sweep);
     sweep_report_finalize(&sweep->report);
     duplicates_clear(&sweeper.duplicates);

@@ -8,6 +8,7 @@
 #include "tools/command/cli/scratch.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/host/load/node.h"
+#include "tools/command/triage/causes/decision.h"
 #include "tools/command/triage/causes/experiment.h"
 #include "tools/command/triage/causes/file_probe.h"
 #include "tools/command/triage/causes/other_files.h"
@@ -15,6 +16,7 @@
 #include "tools/command/triage/failure/failure.h"
 #include "tools/command/triage/failure/identity.h"
 #include "tools/command/workers/runner/request.h"
+#include "tools/command/workers/runner/runner.h"
 
 const struct option_row reference_rows[] = {
     {.name = "against",
@@ -239,9 +241,10 @@ void reference_note_run(struct reference *reference, struct findings *findings,
     }
 }
 
-void reference_describe(const struct reference *reference,
-                        const struct findings *findings,
-                        struct finding *finding, bool is_attack)
+/* Gives the finding what its judgement needs. */
+static void describe(const struct reference *reference,
+                     const struct findings *findings, struct finding *finding,
+                     bool is_attack)
 {
     const struct failed_run *run = &finding->example.run;
     if (!reference_is_given(reference) || finding->is_allowed) {
@@ -264,6 +267,38 @@ void reference_describe(const struct reference *reference,
             run->examined.is_only_here && !is_attack;
         finding->other.sample = experiment_sample(findings, finding);
     }
+}
+
+const struct failed_run *
+reference_next_failure(const struct reference *reference,
+                       const struct outcome *outcome,
+                       const struct failed_run *failing, size_t *at)
+{
+    bool keeps_all = failing == NULL ||
+                     (reference->is_shard && reference_is_given(reference));
+    const struct failed_run *run = NULL;
+    do {
+        run = outcome_failure_at(outcome, (*at)++);
+    } while (run != NULL && !keeps_all && outcome_may_follow(failing, run));
+    return run;
+}
+
+struct criteria reference_criteria(const struct reference *reference)
+{
+    /* A rate needs the runs of all shards. */
+    return (struct criteria){.baseline = &reference->baseline,
+                             .skips_rates = reference->is_shard,
+                             .accepts_all = reference->baseline.updates};
+}
+
+void reference_judge(const struct reference *reference,
+                     const struct findings *findings, struct finding *finding,
+                     bool is_attack)
+{
+    const struct criteria criteria = reference_criteria(reference);
+    finding->is_allowed = failure_is_allowed(&finding->id, reference->allow);
+    describe(reference, findings, finding, is_attack);
+    decision_judge(findings, finding, &criteria);
 }
 
 /* --- its end -------------------------------------------------------------- */
@@ -321,9 +356,10 @@ static void withdraw_comparisons(struct findings *findings)
     }
 }
 
-bool reference_finish(struct reference *reference, const struct tracer *tracer,
-                      struct findings *findings,
-                      const struct topic_list *topics)
+static bool gather_evidence(struct reference *reference,
+                            const struct tracer *tracer,
+                            struct findings *findings,
+                            const struct topic_list *topics)
 {
     if (reference->examiner.against != NULL) {
         /* Without a finding, the other build has excused nothing. */
@@ -341,6 +377,18 @@ bool reference_finish(struct reference *reference, const struct tracer *tracer,
         good = store_run(tracer, &findings->items[i]);
     }
     return good;
+}
+
+enum driver_end reference_finish(struct reference *reference,
+                                 const struct tracer *tracer,
+                                 struct findings *findings,
+                                 const struct topic_list *topics)
+{
+    findings_sort(findings);
+    if (gather_evidence(reference, tracer, findings, topics)) {
+        return DRIVER_DONE;
+    }
+    return runner_is_interrupted() ? DRIVER_INTERRUPTED : DRIVER_GIVEN_UP;
 }
 
 void reference_clear(struct reference *reference)

@@ -11,6 +11,7 @@
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/triage/causes/baseline.h"
+#include "tools/command/triage/causes/decision.h"
 #include "tools/command/triage/causes/findings.h"
 #include "tools/command/triage/causes/tracer.h"
 #include "tools/command/workers/jobs/examination.h"
@@ -53,17 +54,30 @@ void reference_note_run(struct reference *reference, struct findings *findings,
                         const struct plan_item *item,
                         const struct outcome *outcome);
 
-/* Gives the finding of a single run what its judgement needs. */
-void reference_describe(const struct reference *reference,
-                        const struct findings *findings,
-                        struct finding *finding, bool is_attack);
+/* Returns the failure of a run at `*at` or later, and moves past it; NULL after
+ * the last. It skips those that may only follow from `failing`, unless that is
+ * NULL. A shard keeps them too, for an update by `merge`. */
+const struct failed_run *
+reference_next_failure(const struct reference *reference,
+                       const struct outcome *outcome,
+                       const struct failed_run *failing, size_t *at);
 
-/* Call it after the search. It looks for the findings in the other build, or
- * gives them what an entry of a baseline needs. It may
- * be called again after more runs. Returns false after printing an error. */
-bool reference_finish(struct reference *reference, const struct tracer *tracer,
-                      struct findings *findings,
-                      const struct topic_list *topics);
+/* Returns the criteria for a search that is still under way. */
+struct criteria reference_criteria(const struct reference *reference);
+
+/* Judges the finding of a single run, before it is added to `findings`. */
+void reference_judge(const struct reference *reference,
+                     const struct findings *findings, struct finding *finding,
+                     bool is_attack);
+
+/* Call it after the search. It sorts the findings, and looks for them in the
+ * other build, or gives them what an entry of a baseline needs. It may be
+ * called again after more runs. Returns DRIVER_DONE, unless it was interrupted
+ * or has printed an error. */
+enum driver_end reference_finish(struct reference *reference,
+                                 const struct tracer *tracer,
+                                 struct findings *findings,
+                                 const struct topic_list *topics);
 
 void reference_clear(struct reference *reference);
 

@@ -15,10 +15,16 @@
 #include "tools/command/workers/runner/guide.h"
 #include "tools/command/workers/runner/request.h"
 
-/* A plan while it runs. */
+/* How many of an item's seeds `take` has had. */
+struct taken {
+    uint64_t before_pause, so_far;
+};
+
+/* A plan while it runs, up to its next pause. */
 struct planner {
     struct driver driver;
     struct plan *plan;
+    struct taken *taken; /* for each item */
     uint32_t shard, shards;
     uint64_t round;               /* the round of the next batch, */
     size_t item;                  /* and its item */
@@ -61,6 +67,9 @@ static void end_part(struct job *self)
         struct plan_batch *batch = &pending->batch;
         planner->first = pending->next;
         if (planner->driver.end != DRIVER_STOPPED) {
+            const struct plan_item *item = &planner->plan->items[batch->item];
+            planner->taken[batch->item].so_far =
+                batch->seeds.last - item->request.seeds.range.first + 1;
             planner->plan->take(planner->plan, batch, &planner->driver);
         }
         for (size_t i = 0; i < batch->n_outcomes; i++) {
@@ -102,17 +111,30 @@ static uint64_t turns_in(const struct planner *planner, uint64_t rounds)
     return plan_turns(planner->plan->items[planner->item].turns, rounds);
 }
 
+/* Sets the seeds that an item had left at the last pause. Returns false if
+ * there were none. */
+static bool find_seeds_left(const struct plan_item *item, struct taken taken,
+                            struct seeds *left)
+{
+    const struct seeds *all = &item->request.seeds.range;
+    *left = (struct seeds){all->first + taken.before_pause, all->last};
+    return taken.before_pause <= all->last - all->first;
+}
+
 /* Returns the next batch of the current item, or false if it has no more. */
 static bool find_batch(const struct planner *planner, struct plan_batch *batch)
 {
     const struct plan_item *item = &planner->plan->items[planner->item];
-    const struct seeds *all = &item->request.seeds.range;
+    struct seeds all;
+    if (!find_seeds_left(item, planner->taken[planner->item], &all)) {
+        return false;
+    }
     uint32_t size =
         item->batch_size > 0
             ? item->batch_size
             : guide_batch_size(&item->request, program_is_type(item->type));
-    uint64_t first = batch_of(all->first, size);
-    uint64_t more = batch_of(all->last, size) - first;
+    uint64_t first = batch_of(all.first, size);
+    uint64_t more = batch_of(all.last, size) - first;
     uint32_t ahead = batch_ahead(first, planner->shard, planner->shards);
     uint64_t own = turns_in(planner, planner->round);
     if (ahead > more || own > (more - ahead) / planner->shards) {
@@ -120,8 +142,8 @@ static bool find_batch(const struct planner *planner, struct plan_batch *batch)
     }
     uint64_t number = first + ahead + own * planner->shards;
     struct seeds seeds = batch_seeds(number, size);
-    seeds.first = seeds.first < all->first ? all->first : seeds.first;
-    seeds.last = seeds.last > all->last ? all->last : seeds.last;
+    seeds.first = seeds.first < all.first ? all.first : seeds.first;
+    seeds.last = seeds.last > all.last ? all.last : seeds.last;
     *batch = (struct plan_batch){
         .item = planner->item, .number = number, .seeds = seeds};
     return true;
@@ -195,8 +217,8 @@ static struct job *next_batch(struct driver *self)
 {
     struct planner *planner = (struct planner *)self;
     const struct plan *plan = planner->plan;
-    if (plan->time_us > 0 &&
-        wall_clock_us() - self->bar.started_us >= plan->time_us) {
+    uint64_t time_us = planner->progress.time_us;
+    if (time_us > 0 && wall_clock_us() - self->bar.started_us >= time_us) {
         return NULL;
     }
     while (planner->n_passed < plan->n_items) {
@@ -215,15 +237,19 @@ static struct job *next_batch(struct driver *self)
 /* --- running a plan ------------------------------------------------------- */
 
 /* Estimates the runs of this shard. Returns 0 if they are nearly endless. */
-static uint64_t count_runs(const struct plan *plan, uint32_t shards)
+static uint64_t count_runs(const struct plan *plan, const struct taken *taken,
+                           uint32_t shards)
 {
     uint64_t count = 0;
     for (size_t i = 0; i < plan->n_items; i++) {
-        const struct seeds *seeds = &plan->items[i].request.seeds.range;
-        if (seeds->last - seeds->first >= UINT64_MAX / 2 / plan->n_items) {
+        struct seeds left;
+        if (!find_seeds_left(&plan->items[i], taken[i], &left)) {
+            continue;
+        }
+        if (left.last - left.first >= UINT64_MAX / 2 / plan->n_items) {
             return 0;
         }
-        count += (seeds->last - seeds->first) / shards + 1;
+        count += (left.last - left.first) / shards + 1;
     }
     return count;
 }
@@ -241,7 +267,8 @@ static void take_turn(struct driver *self)
     }
 }
 
-enum driver_end plan_run(struct plan *plan)
+static enum driver_end run_until_pause(struct plan *plan, struct taken *taken,
+                                       uint64_t time_us)
 {
     uint32_t shards = plan->shards > 0 ? plan->shards : 1;
     struct planner planner = {
@@ -249,10 +276,11 @@ enum driver_end plan_run(struct plan *plan)
                    .next = next_batch,
                    .on_tick = take_turn},
         .plan = plan,
+        .taken = taken,
         .shard = plan->shards > 0 ? plan->shard : 1,
         .shards = shards,
-        .progress = {.n_runs = count_runs(plan, shards),
-                     .time_us = plan->time_us,
+        .progress = {.n_runs = count_runs(plan, taken, shards),
+                     .time_us = time_us,
                      .has_lines = plan->progress == PLAN_LINES}};
     enum driver_end end = driver_run(&planner.driver);
     plan->was_refused = planner.driver.has_printed_problem;
@@ -262,6 +290,48 @@ enum driver_end plan_run(struct plan *plan)
                              plan->n_workers);
     }
     return end;
+}
+
+/* Returns what is left of the plan's time. Only 0 means that it has no limit.
+ */
+static uint64_t time_left_us(const struct plan *plan, uint64_t began_us)
+{
+    uint64_t gone_us = wall_clock_us() - began_us;
+    return gone_us < plan->time_us ? plan->time_us - gone_us
+                                   : sim_min(plan->time_us, 1);
+}
+
+enum driver_end plan_run(struct plan *plan)
+{
+    struct taken *taken = sim_calloc(plan->n_items + 1, sizeof *taken);
+    uint64_t began_us = wall_clock_us();
+    uint64_t time_us = plan->time_us;
+    enum driver_end end = DRIVER_DONE;
+    do {
+        bool has_runs = false;
+        for (size_t i = 0; i < plan->n_items; i++) {
+            struct seeds left;
+            taken[i].before_pause = taken[i].so_far;
+            has_runs |= find_seeds_left(&plan->items[i], taken[i], &left);
+        }
+        end = plan->between_runs != NULL ? plan->between_runs(plan, has_runs)
+                                         : DRIVER_DONE;
+        if (end != DRIVER_DONE) {
+            break;
+        }
+        time_us = plan->is_paused ? time_left_us(plan, began_us) : time_us;
+        plan->is_paused = false;
+        end = run_until_pause(plan, taken, time_us);
+    } while (plan->is_paused && end == DRIVER_STOPPED);
+    free(taken);
+    return end;
+}
+
+void plan_pause(struct plan *plan, struct driver *driver)
+{
+    assert(plan->between_runs != NULL);
+    plan->is_paused = true;
+    driver_stop(driver);
 }
 
 uint64_t plan_memory_bytes(const struct plan *plan)

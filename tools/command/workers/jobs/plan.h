@@ -64,6 +64,10 @@ struct plan {
      * because a batch of runs that hang takes minutes. */
     void (*note_death)(struct plan *self, size_t item,
                        const struct outcome *outcome);
+    /* Unless NULL, called before the first run and after each plan_pause(),
+     * when no worker runs, so that it may run other plans. `has_runs` says
+     * whether any seed is left. The plan goes on if it returns DRIVER_DONE. */
+    enum driver_end (*between_runs)(struct plan *self, bool has_runs);
     /* Called several times a second, or NULL. It may stop the driver. */
     void (*on_tick)(struct plan *self, struct driver *driver);
     /* All batches of an item come before those of the next. A worker is shared
@@ -83,11 +87,16 @@ struct plan {
         PLAN_QUIET,   /* nothing */
     } progress;       /* how progress is shown on stderr */
     bool was_refused; /* set by plan_run() if it printed an error */
+    bool is_paused;   /* from plan_pause() until the runs go on */
 };
 
 /* Runs the plan, and returns how it ended. If it is given up or interrupted,
  * `take` still gets the runs so far. */
 enum driver_end plan_run(struct plan *plan);
+
+/* For `take`: ends the runs that are under way, and calls `between_runs`. Each
+ * item then goes on after the last of its seeds that `take` has had. */
+void plan_pause(struct plan *plan, struct driver *driver);
 
 /* Returns how many batches an item gets in the first `rounds` rounds. */
 uint64_t plan_turns(struct plan_turns turns, uint64_t rounds);

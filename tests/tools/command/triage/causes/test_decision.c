@@ -107,8 +107,7 @@ static struct finding finding_of(const struct world *world,
 
     struct finding finding =
         finding_of_run(&run, "churn", spec->topic, n_topics);
-    reference_describe(&world->reference, &(struct findings){0}, &finding,
-                       false);
+    reference_judge(&world->reference, &(struct findings){0}, &finding, false);
     finding.other.has_risen = spec->has_risen;
     finding.other.is_searched = true;
     finding.other.is_found = world->is_old[spec->harm][spec->place];
