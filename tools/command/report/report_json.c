@@ -296,6 +296,7 @@ static void put_replay_result(struct sim_json_writer *json,
                      replay->raftsim_changed || blames_mend);
     json_put_if_true(json, "binary_changed", replay->binary_changed);
     json_put_if_true(json, "check_off", replay->is_check_off);
+    json_put_if_true(json, "too_slow", replay->search.is_too_slow);
     json_put_if_nonzero(json, "guilty_step", replay->root_cause.step);
     if (replay_state(replay) != REPLAY_STATE_FIXED) {
         json_put_if_nonzero(json, "breaks_rule_in_step",

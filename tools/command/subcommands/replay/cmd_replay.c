@@ -3,17 +3,16 @@
 #include <cjson/cJSON.h>
 #include <errno.h>
 #include <inttypes.h>
-#include <libgen.h>
 #include <limits.h>
 #include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "sim/checks/expect/listing.h"
 #include "tools/command/cli/help.h"
+#include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/option_types.h"
 #include "tools/command/cli/options.h"
@@ -30,6 +29,7 @@
 #include "tools/command/host/program/program.h"
 #include "tools/command/report/origin.h"
 #include "tools/command/report/report.h"
+#include "tools/command/subcommands/replay/search.h"
 #include "tools/command/triage/diagnosis/diagnosis.h"
 #include "tools/command/triage/failure/artifact.h"
 #include "tools/command/triage/failure/debug.h"
@@ -54,6 +54,7 @@ struct replayer {
     bool is_strict;               /* --strict. */
     struct debug_request debug;   /* --debug and --step. */
     uint32_t n_workers;           /* --jobs. */
+    struct input_text text;       /* The file that is being replayed. */
     bool is_brief;                /* Print only whether each still fails. */
     uint64_t *counts;            /* Files per replay_state, in shared memory. */
     struct rule_test *rule_test; /* It is in shared memory too. */
@@ -158,21 +159,28 @@ static struct progress_bar new_bar(const struct replayer *replaying)
     return bar;
 }
 
+static struct search_task search_task_of(const struct replayer *replaying,
+                                         const char *path,
+                                         const struct artifact *artifact)
+{
+    return (struct search_task){.artifact = artifact,
+                                .path = path,
+                                .text = &replaying->text,
+                                .request = &replaying->request,
+                                .options = &replaying->runner,
+                                .program = replaying->program,
+                                .n_workers = replaying->n_workers};
+}
+
 /* Tries other seeds if the replay is not conclusive, saves a failure that they
  * find beside the file at `path`, and counts the result. */
 static void search_and_count(const struct replayer *replaying, const char *path,
                              const struct artifact *artifact,
                              struct replay *replay)
 {
-    const struct option_number *runs = &replaying->request.search;
-    char *copy = sim_strdup(path);
+    const struct search_task task = search_task_of(replaying, path, artifact);
     struct progress_bar bar = new_bar(replaying);
-    replay_search(artifact, &replaying->runner,
-                  runs->given ? &runs->value : NULL, replaying->n_workers,
-                  scenario_files_is_stream(path) ? "raftsim-failures"
-                                                 : dirname(copy),
-                  &bar, replay);
-    free(copy);
+    search_other_seeds(&task, &bar, replay);
     if (replay_state(replay) == REPLAY_STATE_FIXED && replay->search.runs > 0 &&
         replay->root_cause.rule[0] != '\0') {
         replay->is_broken_in_test = rule_test_finds(
@@ -248,9 +256,10 @@ static enum exit_code replay_artifact(struct replayer *replaying,
     enum exit_code code = EXIT_BAD_INPUT;
     if (!program_report_refusal(replaying->runner.simulation.node_type)) {
         print_report(replaying, path, artifact, &replay, &report);
-        bool is_unconfirmed = replay.end == REPLAY_INTERRUPTED &&
-                              replaying->rule_test->has_error &&
-                              !runner_is_interrupted();
+        bool is_unconfirmed =
+            replay.end == REPLAY_INTERRUPTED &&
+            (replaying->rule_test->has_error || replay.search.has_error) &&
+            !runner_is_interrupted();
         code = is_unconfirmed ? EXIT_BAD_INPUT : report_exit_code(&report);
     }
     sim_expectations_clear(&expectations);
@@ -331,19 +340,26 @@ static enum exit_code replay_file(const struct command_line *line,
 {
     struct replayer *replaying = line->values;
     struct run_request request = replaying->request;
-    struct artifact artifact;
+    struct artifact artifact = {.text = NULL};
     enum exit_code code = EXIT_BAD_INPUT;
-    if (artifact_read(path, &artifact)) {
+    char *bytes = input_read_any(path, &replaying->text.size);
+    replaying->text.bytes = bytes;
+    if (bytes != NULL && artifact_parse(path, &replaying->text, &artifact)) {
         code = artifact_load_node(&artifact, path, &request, line,
                                   &replaying->runner.simulation.node_type);
         replaying->runner.node = request.node;
     }
-    if (code == EXIT_AS_EXPECTED) {
+    if (code == EXIT_AS_EXPECTED && request.seeds.given) {
+        const struct search_task task =
+            search_task_of(replaying, path, &artifact);
+        code = search_in_worker(&task);
+    } else if (code == EXIT_AS_EXPECTED) {
         code = isolation_is_needed_for(&artifact, &replaying->runner)
                    ? replay_isolated(replaying, &artifact, path)
                    : replay_artifact(replaying, &artifact, path);
     }
     artifact_clear(&artifact);
+    free(bytes);
     return code;
 }
 

@@ -1,4 +1,5 @@
 command_sources += files(
   'cmd_replay.c',
   'help.c',
+  'search.c',
 )

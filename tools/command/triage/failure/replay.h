@@ -1,6 +1,7 @@
 /* Runs a saved failure (an artifact) again from its recorded random decisions,
- * and searches other seeds for it, to find out whether it is fixed. Its rate is
- * how often other seeds failed alike when it was saved. */
+ * and says whether it is fixed. That also depends on a search with other seeds
+ * (subcommands/replay/search.h). Its rate is how often those failed alike when
+ * it was saved. */
 #ifndef TOOLS_REPLAY_H
 #define TOOLS_REPLAY_H
 
@@ -10,6 +11,7 @@
 /* The runs with other seeds, for a failure that the replay did not show. */
 struct replay_search {
     bool is_too_slow; /* The last run was stopped, as further ones would be. */
+    bool has_error;   /* Its runs could not be made, which was printed. */
     uint64_t runs;    /* 0 if there was no search. */
     uint64_t n_other_failures; /* Runs that failed in another way. */
     uint64_t n_elsewhere;      /* Of those: the same check, at another place. */
@@ -70,16 +72,13 @@ void replay_compare_place(const struct artifact *artifact,
                           const struct runner_outcome *outcome,
                           struct replay *replay);
 
-/* If the failure did not repeat, runs its scenario with further seeds, until
- * one fails the same check, and not at another place. That run is saved in
- * `directory`. If `max_runs` is NULL, the search is as long as the saved rate
- * needs. A program's runs are shared among `n_workers`, which changes no
- * result. */
-void replay_search(const struct artifact *artifact,
-                   const struct runner_options *options,
-                   const uint64_t *max_runs, uint32_t n_workers,
-                   const char *directory, struct progress_bar *bar,
-                   struct replay *replay);
+/* Traces a run that has failed the saved check, if there is a saved place. */
+struct guilty_place replay_place_of_run(const struct artifact *artifact,
+                                        const struct runner_options *options,
+                                        const struct runner_outcome *outcome);
+
+/* Returns whether the saved rule's own check has failed in any run. */
+bool replay_breaks_rule(const struct replay *replay);
 
 /* Returns the first recorded step that the run did not make, or 0. */
 uint64_t replay_diverged_at(const struct replay *replay);

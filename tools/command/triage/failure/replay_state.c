@@ -35,7 +35,6 @@ enum replay_state replay_decide(const struct replay_facts *facts)
     case REPLAY_OUTDATED:
         return REPLAY_STATE_OUTDATED;
     case REPLAY_INTERRUPTED:
-    case REPLAY_TOO_SLOW:
         return REPLAY_STATE_INTERRUPTED;
     case REPLAY_PASSED:
         break;

@@ -13,8 +13,6 @@ enum replay_end {
     REPLAY_PASSED,      /* Passed, which alone does not show a fix. */
     REPLAY_OUTDATED,    /* Passed, but raftsim has changed since. */
     REPLAY_INTERRUPTED, /* Did not end, so nothing is known. */
-    /* Within a search only: it is REPLAY_OTHER, and ends the search. */
-    REPLAY_TOO_SLOW,
 };
 
 struct replay_facts {
@@ -31,6 +29,7 @@ struct replay_facts {
     bool is_check_off;    /* The check that failed is off for this node. */
     bool may_be_mended;   /* A later mend of raftsim may change the run. */
     bool is_guilty_again; /* The replay itself broke the rule, or came near. */
+    bool is_too_slow;     /* The run was stopped, because it took too long. */
     bool was_searched;    /* Other seeds of the scenario were run. */
     bool found_again;     /* One of them had the same failure. */
     bool found_other;     /* One of them had another failure. */

@@ -289,6 +289,7 @@ static struct replay_facts read_replay(const cJSON *item)
         .has_recording =
             parted != NULL || cJSON_IsTrue(json_member(item, "followed")),
         .is_check_off = cJSON_IsTrue(json_member(item, "check_off")),
+        .is_too_slow = cJSON_IsTrue(json_member(item, "too_slow")),
         .breaks_rule = json_member(item, "breaks_rule_in_step") != NULL};
     if (json_text(item, "recorded") != NULL) {
         facts.diverged_at = json_number_or_0(parted);

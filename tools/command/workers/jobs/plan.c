@@ -187,8 +187,14 @@ static struct job *begin_batch(struct planner *planner,
         assert(n_seeds == 1);
         seeds.first = seeds.last = item->seed_list[seeds.first - 1];
     }
-    pending->job.request.seeds =
-        (struct option_seeds){.given = true, .range = seeds};
+    pending->job.request.seeds = (struct option_seeds){
+        .given = !item->replays || item->request.seeds.given, .range = seeds};
+    if (!pending->job.request.seeds.given) {
+        pending->job.request.seed.value = seeds.first;
+    }
+    if (plan->has_no_run_limit) {
+        pending->job.limits.cpu_us = pending->job.limits.silence_us = 0;
+    }
     pending->planner = planner;
     pending->n_open = 1;
     pending->batch = *batch;

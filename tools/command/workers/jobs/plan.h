@@ -23,7 +23,9 @@ struct plan_item {
     struct run_request request;       /* with a range of seeds */
     const struct sim_node_type *type; /* the type of the request's node */
     const char *path;                 /* a scenario, or a saved failure */
-    bool replays;                     /* `path` is a saved failure */
+    /* `path` is a saved failure. It is replayed with its own seed, unless the
+     * request's seeds are `given`. */
+    bool replays;
     bool is_scratch;     /* `path` is deleted when the command ends */
     uint32_t batch_size; /* seeds per batch; 0: the default */
     struct plan_turns turns;
@@ -74,6 +76,7 @@ struct plan {
      * only by items with the same request, so fewer are started. */
     bool is_item_by_item;
     bool hang_ends_batch;     /* a hung run skips the rest of its batch */
+    bool has_no_run_limit;    /* only a step can take too long, not a run */
     bool is_foreign;          /* `executable` is the user's: reuse no worker */
     uint32_t shard, shards;   /* 2, 3: run only part 2 of 3; 0: all */
     uint64_t time_us;         /* start batches for this long; 0: no limit */

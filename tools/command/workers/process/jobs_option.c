@@ -35,8 +35,7 @@ const struct option_row jobs_long_option[] = {
      .value = "N",
      .type = &jobs,
      .max = POOL_MAX_WORKERS,
-     .help =
-         "Use N workers to search a program's other seeds, and for the test "
-         "that confirms a fix (default: one for each processor)."},
+     .help = "Use N workers to search other seeds, and for the test "
+             "that confirms a fix (default: one for each processor)."},
     {0},
 };

@@ -248,6 +248,15 @@ static const struct option_row run_request_rows[] = {
              "files with one seed, then all with the next. Only runs that fail "
              "are printed, one a line, and totals at the end; with --json, "
              "every run."},
+    {.name = "seeds",
+     .value = "A..B",
+     .is_for_workers = true,
+     .type = &request_seeds,
+     .offset = offsetof(struct run_request, seeds),
+     .forwarding = FORWARD_TO_WORKERS,
+     .commands = "replay",
+     .help = "With --json: in place of the replay, run the failure's scenario "
+             "with these seeds, for the search of another process."},
     {.name = "guided",
      OPTION_FIELD(struct run_request, guided),
      .forwarding = FORWARD_TO_WORKERS,
