@@ -73,7 +73,7 @@
   add.json 1 the scenario needs members, which this Raft lacks
   $ scenario '"expect": {"commits_at_least": 1000000}' >never.json
   $ compare never.json --node builtin | pick '^never.json misses'
-  never.json misses /expect/commits_at_least
+  never.json misses expect.commits_at_least
   $ compare never.json --node builtin --seeds 7..9 | pick '^misses an'
   misses an expectation 3
 

@@ -118,9 +118,9 @@ This follower does not compare the term of the previous entry.
   *: Another log has the same term here, but differs in or before this entry.
   
   A property is violated:
-    Log Matching (paper, Figure 3) was violated at 0.014079 s: two logs contain
-    entry 2 of term 3 but differ before it: it follows entry 1 of term 1 in the
-    log of node 2, and entry 1 of term 2 in the log of node 1.
+    Log Matching (paper, Figure 3) was violated at 0.014 s: two logs contain entry
+    2 of term 3 but differ before it: it follows entry 1 of term 1 in the log of
+    node 2, and entry 1 of term 2 in the log of node 1.
 
 ## A step that the run does not complete is an error
 

@@ -29,13 +29,13 @@ the connection to raftsim is told as a broken contract.
   $ for way in abort exit restart crashed invalid unknown_snapshot snapshot_term; do
   >   echo $way: $(raftsim run alone.json --node "sh failing.sh $way" --json 2>/dev/null | members headline)
   > done
-  abort: "headline":"Node 1 crashed: abort"
-  exit: "headline":"The process of a node ended"
-  restart: "headline":"Node 1 cannot start after a crash"
-  crashed: "headline":"Node 1 crashed: KeyError in raft.py:3"
-  invalid: "headline":"A node reached an invalid state"
-  unknown_snapshot: "headline":"A node reached an invalid state"
-  snapshot_term: "headline":"The snapshot of node 1 has the wrong term"
+  abort: "headline":"Node 1 crashed: abort" "headline":"Node 1 crashed: abort" "headline":"Node 1 crashed: abort"
+  exit: "headline":"The process of a node ended" "headline":"The process of a node ended" "headline":"The process of a node ended"
+  restart: "headline":"Node 1 cannot start after a crash" "headline":"Node 1 cannot start after a crash" "headline":"Node 1 cannot start after a crash"
+  crashed: "headline":"Node 1 crashed: KeyError in raft.py:3" "headline":"Node 1 crashed: KeyError in raft.py:3" "headline":"Node 1 crashed: KeyError in raft.py:3"
+  invalid: "headline":"A node reached an invalid state" "headline":"A node reached an invalid state" "headline":"A node reached an invalid state"
+  unknown_snapshot: "headline":"A node reached an invalid state" "headline":"A node reached an invalid state" "headline":"A node reached an invalid state"
+  snapshot_term: "headline":"The snapshot of node 1 has the wrong term" "headline":"The snapshot of node 1 has the wrong term" "headline":"The snapshot of node 1 has the wrong term"
   $ for way in exit restart snapshot_term nonsense; do
   >   raftsim run alone.json --node "sh failing.sh $way" 2>/dev/null | unnamed | pick '^FAILED'
   > done
@@ -124,6 +124,10 @@ The vote has a file of its own, and so has the snapshot. One of them is renamed 
   $ scenario '"nodes": 3, "workload": {"clients": 1, "rate": "20/s", "sessions": false}, "expect": {"progress_within": "2s"},
   >   "faults": [{"at": "0s", "expire_timer": 1}, {"at": "100ms", "isolate": 1, "for": "800ms"}]' >old.json
   $ raftsim run old.json --node threaded.py --json | members headline stall
+  "headline":"Node 1 still leads an old term"
+  "stall":"old_leader"
+  "headline":"Node 1 still leads an old term"
+  "stall":"old_leader"
   "headline":"Node 1 still leads an old term"
   "stall":"old_leader"
   [1]

@@ -15,7 +15,7 @@
   $ joined m 1 2 3 4 --junit m.xml; cmp m all && cmp m.xml all.xml
   $ raftsim merge 1 2 3 4 --json - 2>/dev/null >out; cmp out all
   $ raftsim merge 1 2 3 4 | pick -o '^good.json.*|^some.json, seed 14: expect'
-  some.json, seed 14: /expect
+  some.json, seed 14: expect
   good.json: 260 of 260 seeds as expected (1 to 260)
   [1]
 
@@ -80,12 +80,12 @@ A sweep by time is whole when each shard is there.
 ## A run that ended in two ways is a finding
 
   $ report a some.json --seeds 1..60
-  $ merge() { raftsim merge "$@" 2>&1 | sed 's|\(expect\.\).*|\1...|'; }
+  $ merge() { raftsim merge "$@" 2>&1 | sed 's|\(expect[.][a-z_]*\).*|\1|'; }
   $ sed 's/"hash":"[0-9a-f]*","steps"/"hash":"0123456789abcdef","steps"/' a >b
   $ merge a b --json c
   raftsim: some.json, seed 14: the same run ended in two ways, so it is not reproducible:
-      another report: expect.commits_at_least: expected at least 43 commits, saw 42; commit 43 came at 1.006 s, 5.834 ms too late, when the run was continued after its end (hash fa892afff8885982)
-      b: expect.commits_at_least: expected at least 43 commits, saw 42; commit 43 came at 1.006 s, 5.834 ms too late, when the run was continued after its end (hash 0123456789abcdef)
+      another report: expect.commits_at_least
+      b: expect.commits_at_least
   [3]
   $ [ ! -e c ]
   $ sed 's/"steps":/"steps":1/' a >b; merge b a | sed -n 1p

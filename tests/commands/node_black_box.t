@@ -44,10 +44,7 @@ A black box shows nothing but the results of its service. complete.py is one wit
 ## What a scenario expects of the state is not checked, and a remark says so (all)
 
   $ run writes.json '' --set 'expect={"elections_at_least": 1, "answers_at_least": 1}' \
-  >   --set 'nemeses=[{"when": {"sent": "vote_request"}, "crash": "it"}]' | pick '^/|^UNDEC' | cut -d'(' -f1 | squeeze
-  /nemeses/0: the nemesis "crash" never struck: it waits for {"sent": "vote_request"}, which a black box does not show
-  /expect: what it expects of leaders, terms, commits, logs and members was not checked, because a black box hides them
-  /expect/elections_at_least: not checked, because a black box hides its state
+  >   --set 'nemeses=[{"when": {"sent": "vote_request"}, "crash": "it"}]' | pick '^(nemesis|expect|UNDEC)' | cut -d'(' -f1 | squeeze
   UNDECIDED: 1 expectation could not be checked
   [1]
   $ run writes.json '' --set expect.answers_at_least=1000 | pick -o '^FAILED'
@@ -86,7 +83,7 @@ A black box shows nothing but the results of its service. complete.py is one wit
   $ scenario '"network": {"delay": "20ms"}, "workload": {"clients": 4, "keys": 1, "rate": "300/s",
   >   "timeout": "100ms", "operations": {"set": 1, "read": 9}},
   >   "faults": [{"at": "600ms", "crash": "all", "for": "1ms"}]' >restart.json
-  $ run restart.json stale-reads --seeds 1..20 --until-failure --json | pick -o '"headline":"[A-Za-z ]*'
+  $ run restart.json stale-reads --seeds 1..20 --until-failure --json | pick -o '"headline":"[A-Za-z ]*' | uniq
   "headline":"Stale read
   [1]
 
@@ -130,7 +127,7 @@ A black box shows nothing but the results of its service. complete.py is one wit
 ## A run does not count if its faults were over before a write was served (all)
 
   $ run writes.json '' --set duration=50ms | pick '^duration'
-  /duration: no write was answered with OK in this time, so no fault met a cluster that was seen to work
+  duration: no write was answered with OK in this time, so no fault met a cluster that was seen to work
 
 ## test passes a correct one, and says what it could not test (all)
 

@@ -298,6 +298,8 @@ It is a violation if the log stays like that.
   [3]
   $ run idle.json --json | pick -o '"headline":"[^"]*"'
   "headline":"Node 1 crashed: no log"
+  "headline":"Node 1 crashed: no log"
+  "headline":"Node 1 crashed: no log"
   [3]
   $ crash exit
   my last words

@@ -27,7 +27,7 @@ in another format. `new_format` still reads the old one, and `only_new_format` d
   node 1: argument new
   node 2: argument old
   node 2: argument new
-  /faults/4: the optional fault "upgrade" never happened: no node matched
+  fault 5 (line 4): the optional fault "upgrade" never happened: no node matched
   $ pick -o 'upgrade: .*' <trace
   upgrade: node 1 runs the new version from now on (/faults/1)
   upgrade: node 2 runs the new version from now on (/faults/3)

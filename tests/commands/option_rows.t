@@ -134,7 +134,7 @@ A control that refuses its work ends `shrink` as soon as it has a failure to wor
   To make N runs, use --seeds 1..N.
   $ refused raftsim explain good.json --seeds 1..3
   raftsim: explain has no option --seeds
-  --seeds is an option of run, sweep, replay, measure and compare.
+  --seeds is an option of run, sweep, measure and compare.
   For one seed, use --seed N.
   $ refused raftsim shrink good.json -t 10s
   raftsim: shrink has no option -t

@@ -102,7 +102,7 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
   not tested, because the node lacks them: snapshots, members, witnesses
   nemeses never struck; --strict lists them
   $ raftsim merge r.json --strict | grep -c 'not tested\|nemesis 21, '
-  1
+  2
   [1]
 
 ## One failure and a slow sweep are worded as such

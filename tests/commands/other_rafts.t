@@ -38,7 +38,7 @@ The shipped scenarios on Rafts other than the built-in one, and the key "other_r
   [1]
   $ raftsim sweep single-server-2015 --seeds 1..10 -j 1 --node $node --junit report.xml 2>/dev/null | pick -o '[0-9]+ of 10 .*|clean.*|other_rafts.need.*'
   10 of 10 seeds safe, but NOT TESTED (1 to 10)
-  /other_rafts/need (every seed): the scenario needs the built-in Raft, so only safety was checked
+  other_rafts.need (line 88), in every seed: the scenario needs the built-in Raft, so only safety was checked
   [1]
   $ grep -c '<skipped' report.xml
   1

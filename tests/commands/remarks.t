@@ -11,78 +11,78 @@ those of one with this script. The exit code is that of --strict.
 ## Steps that changed nothing
 
   $ steps '{"at": "1s", "crash": 1}, {"at": "2s", "crash": 1}'
-  /faults/1: the fault "crash" had no effect: no node that it selected was up
+  fault 2 (line 1): the fault "crash" had no effect: no node that it selected was up
   [1]
   $ steps '{"at": "1s", "resume": 1}'
-  /faults/0: the fault "resume" had no effect: no node that it selected was paused
+  fault 1 (line 1): the fault "resume" had no effect: no node that it selected was paused
   [1]
   $ steps '{"at": "1s", "restart": "crashed"}'
-  /faults/0: the fault "restart" had no effect: no node that it selected could start; to restart all running nodes, use "crash" with "for"
+  fault 1 (line 1): the fault "restart" had no effect: no node that it selected could start; to restart all running nodes, use "crash" with "for"
   [1]
   $ steps '{"at": "1s", "heal": "all"}'
-  /faults/0: the fault "heal" had no effect: nothing was broken
+  fault 1 (line 1): the fault "heal" had no effect: nothing was broken
   [1]
   $ steps '{"at": "1s", "heal": "network"}'
-  /faults/0: the fault "heal" had no effect: nothing was broken
+  fault 1 (line 1): the fault "heal" had no effect: nothing was broken
   [1]
   $ steps '{"at": "1s", "isolate": 1}' '"nodes": 1'
-  /faults/0: the fault "isolate" had no effect: it separated no nodes
+  fault 1 (line 1): the fault "isolate" had no effect: it separated no nodes
   [1]
   $ steps '{"at": "1s", "partition": ["all"]}'
-  /faults/0: the fault "partition" had no effect: it separated no nodes
+  fault 1 (line 1): the fault "partition" had no effect: it separated no nodes
   [1]
   $ steps '{"at": "1s", "add": 2}'
-  /faults/0: the fault "add" had no effect: the members already were as requested
+  fault 1 (line 1): the fault "add" had no effect: the members already were as requested
   [1]
 
 What the scenario allows is said, and is not a failure.
 
   $ steps '{"at": "1s", "crash": 1}, {"at": "2s", "crash": 1, "optional": true}'
-  /faults/1: the fault "crash" had no effect: no node that it selected was up
+  fault 2 (line 1): the fault "crash" had no effect: no node that it selected was up
   $ steps '{"when": {"term_reached": 99}, "crash": 1, "optional": true}'
-  /faults/0: the optional fault "crash" never happened: it has been waiting since 0.000000 s for {"term_reached": 99}
+  fault 1 (line 1): the optional fault "crash" never happened: it has been waiting since 0.000 s for {"term_reached": 99}
 
 ## Steps that took effect, but that no node felt
 
   $ down() { steps '{"at": "1s", "crash": 3}, {"at": "2s", '"$1"'}'; }
   $ down '"isolate": 3'
-  /faults/1: the fault "isolate" had no effect: each link that it selected led to or from a node that was down all the time
+  fault 2 (line 1): the fault "isolate" had no effect: each link that it selected led to or from a node that was down all the time
   [1]
   $ down '"partition": [[1, 2], [3]], "for": "1s"'
-  /faults/1: the fault "partition" had no effect: each link that it selected led to or from a node that was down all the time
+  fault 2 (line 1): the fault "partition" had no effect: each link that it selected led to or from a node that was down all the time
   [1]
   $ down '"cut": {"from": "clients", "to": 3}'
-  /faults/1: the fault "cut" had no effect: each link that it selected led to or from a node that was down all the time
+  fault 2 (line 1): the fault "cut" had no effect: each link that it selected led to or from a node that was down all the time
   [1]
   $ down '"link": {"from": 1, "to": 3, "delay": "1s"}'
-  /faults/1: the fault "link" had no effect: each link that it selected led to or from a node that was down all the time
+  fault 2 (line 1): the fault "link" had no effect: each link that it selected led to or from a node that was down all the time
   [1]
   $ down '"disk": {"nodes": 3, "fsync": "1s"}'
-  /faults/1: the fault "disk" had no effect: no node that it selected wrote anything in that time
+  fault 2 (line 1): the fault "disk" had no effect: no node that it selected wrote anything in that time
   [1]
   $ down '"clock": {"nodes": 3, "rate": "9%"}'
-  /faults/1: the fault "clock" had no effect: no node that it selected was up in that time
+  fault 2 (line 1): the fault "clock" had no effect: no node that it selected was up in that time
   [1]
   $ down '"pause": 3, "for": "1s"'
-  /faults/1: the fault "pause" had no effect: no node that it selected was running
+  fault 2 (line 1): the fault "pause" had no effect: no node that it selected was running
   [1]
   $ steps '{"at": "1s", "crash": 3}' '"nemeses": [{"every": "1s", "from": "1s", "isolate": 3}]'
-  /nemeses/0: the nemesis "isolate" never struck: each link that it selected led to or from a node that was down all the time
+  nemesis 1 (line 1): the nemesis "isolate" never struck: each link that it selected led to or from a node that was down all the time
   [1]
   $ steps '{"at": "2s", "disk": {"nodes": 1, "hangs": true}, "for": "1s"}' '"workload": {"clients": 0}'
-  /faults/0: the fault "disk" had no effect: no node that it selected wrote anything in that time
+  fault 1 (line 1): the fault "disk" had no effect: no node that it selected wrote anything in that time
   [1]
   $ steps '{"at": "1s", "clock": {"nodes": 1, "rate": "0%"}}'
-  /faults/0: the fault "clock" had no effect: what it sets was so before
+  fault 1 (line 1): the fault "clock" had no effect: what it sets was so before
   [1]
   $ steps '{"at": "1s", "link": {"from": 1, "to": 2, "drop": "0%"}}'
-  /faults/0: the fault "link" had no effect: what it sets was so before
+  fault 1 (line 1): the fault "link" had no effect: what it sets was so before
   [1]
   $ steps '{"at": "1s", "disk": {"nodes": 1, "fsync_errors": 0}}'
-  /faults/0: the fault "disk" had no effect: what it sets was so before
+  fault 1 (line 1): the fault "disk" had no effect: what it sets was so before
   [1]
   $ run '"clocks": [{"nodes": 1, "rate": "0%"}]'
-  /clocks/0: this changes no clock: a "rate" of 0% is the usual one, and there is no "offset"
+  clocks.0 (line 1): this changes no clock: a "rate" of 0% is the usual one, and there is no "offset"
   [1]
 
 The node comes back before the fault ends; a clock is set back; a seed may draw a usual
@@ -111,7 +111,7 @@ The node is down for longer than by the first step alone; or it is not.
 
   $ steps '{"at": "1s", "crash": 1, "for": "1s"}, {"at": "1500ms", "crash": 1, "for": "1s"}'
   $ steps '{"at": "1s", "crash": 1, "for": "1s"}, {"at": "1500ms", "crash": 1, "for": "1ms"}'
-  /faults/1: the fault "crash" had no effect: no node that it selected was up
+  fault 2 (line 1): the fault "crash" had no effect: no node that it selected was up
   [1]
 
 That the node refuses to start is an effect.
@@ -122,31 +122,31 @@ That the node refuses to start is an effect.
 
   $ run "$(nemesis '"every": "1s"')"
   $ run "$(nemesis '"every": "20s"')"
-  /nemeses/0: the nemesis "crash" never struck: its first turn would have come after its end
+  nemesis 1 (line 1): the nemesis "crash" never struck: its first turn would have come after its end
   [1]
   $ run "$(nemesis '"when": {"writing": 1, "what": "snapshot"}')"
-  /nemeses/0: the nemesis "crash" never struck: {"writing": 1, "what": "snapshot"} never happened in its time
+  nemesis 1 (line 1): the nemesis "crash" never struck: {"writing": 1, "what": "snapshot"} never happened in its time
   [1]
   $ run "$(nemesis '"when": {"writing": 1}, "odds": 0')"
-  /nemeses/0: the nemesis "crash" never struck: its event happened, but its "odds" or "after" left no turn
+  nemesis 1 (line 1): the nemesis "crash" never struck: its event happened, but its "odds" or "after" left no turn
   [1]
   $ run '"nemeses": [{"every": "1s", "resume": "paused"}]'
-  /nemeses/0: the nemesis "resume" never struck: no node that it selected was paused
+  nemesis 1 (line 1): the nemesis "resume" never struck: no node that it selected was paused
   [1]
   $ run '"network": {"drop": "1ppm"}'
-  /network/drop: no message was lost
+  network.drop (line 1): no message was lost
   [1]
   $ run '"network": {"messages": [{"from": 1, "kind": "install_request", "lost": true}]}'
-  /network/messages/0: no message matched this rule
+  network.messages.0 (line 1): no message matched this rule
   [1]
 
 One seed may lack a nemesis, but not all.
 
   $ run "$(nemesis '"every": "1s", "chance": 0')"
-  /nemeses/0: left out of this run, by "chance" or --without
+  nemesis 1: left out of this run, by "chance" or --without
   $ with "$(nemesis '"every": "1s", "chance": 0')" >a
   $ raftsim run a --strict --seeds 1..3 | pick '^ *nemesis'
-  /nemeses/0 (every seed): this nemesis was left out of the run
+  nemesis 1 (line 1), in every seed: this nemesis was left out of the run
   [1]
   $ with "$(nemesis '"every": "1s", "chance": "50%"')" >a
   $ raftsim run a --strict --seeds 1..20 | pick 'runs as'
@@ -155,25 +155,25 @@ One seed may lack a nemesis, but not all.
 ## Clients and expectations
 
   $ steps '{"at": "0s", "cut": {"from": "clients", "to": "all", "both_ways": true}}'
-  /workload: no client was ever answered by a server; for a run without clients, write "clients": 0
+  workload: no client was ever answered by a server; for a run without clients, write "clients": 0
   [1]
   $ run '"workload": {"start": "5s"}'
-  /workload: no client was ever answered by a server; for a run without clients, write "clients": 0
+  workload (line 1): no client was ever answered by a server; for a run without clients, write "clients": 0
   [1]
   $ run '"workload": {"clients": 0}'
   $ propose='{"at": "2s", "propose": {"to": 1, "key": "k"}}'
   $ steps '{"at": "1s", "crash": "all"}, '"$propose"', {"at": "3s", "read": {"to": 2, "key": "k"}}'
-  /faults/1: no server answered the client of this fault within the "duration"
-  /faults/2: no server answered the client of this fault within the "duration"
+  fault 2 (line 1): no server answered the client of this fault within the "duration"
+  fault 3 (line 1): no server answered the client of this fault within the "duration"
   [1]
   $ steps '{"at": "1s", "crash": 1}, '"$propose"', {"at": "4999ms", "read": {"to": 2, "key": "k"}}'
   $ leases='"workload": {"operations": {"set": 1, "read_lease": 1}}'
   $ run "$leases"
-  /workload/operations/read_lease: each of these reads goes through a majority, because "lease_reads" is off in "raft"
+  workload.operations.read_lease (line 1): each of these reads goes through a majority, because "lease_reads" is off in "raft"
   [1]
   $ run "$leases"', "raft": {"lease_reads": true}'
   $ run '"expect": {"leader_within": "1s", "during": [{"from": "2s", "leader_within": "1s"}]}'
-  /expect/during/0/leader_within: node 1 already led when this time window began; to require an election, use "new_leader_within"
+  expect.during.0.leader_within (line 1): node 1 already led when this time window began; to require an election, use "new_leader_within"
   [1]
   $ run '"expect": {"new_leader_within": "1s"}'
 
@@ -185,7 +185,7 @@ One seed may lack a nemesis, but not all.
   standard input: ok, with remarks:
   standard input:1:63: /faults/0: this partition puts each of these 2 nodes into a group of its own; to keep them together, write [[..., ...], "rest"]; if it is meant, write each as a list, [[...], [...]]
   $ run "$(partition '["leader", "a follower"]')"
-  /faults/0: this partition puts each of these 2 nodes into a group of its own; to keep them together, write [[..., ...], "rest"]; if it is meant, write each as a list, [[...], [...]]
+  fault 1 (line 1): this partition puts each of these 2 nodes into a group of its own; to keep them together, write [[..., ...], "rest"]; if it is meant, write each as a list, [[...], [...]]
   [1]
   $ check "$(partition '[["leader"], ["a follower"]]')"
   standard input: ok

@@ -25,13 +25,10 @@ What becomes of a scripted request: "once", "expect_committed" and "expect_value
   read x "old" "lost" MISSED s.json:16
   FAILED: 2 of 4 expectations were missed (raftsim's built-in Raft)
   [1]
-  $ raftsim run s.json --set $lost.once=false --json | members pointer | pick faults
+  $ raftsim run s.json --set $lost.once=false --json | sed 's/"failure":.*//' | members pointer | pick faults
   "pointer":"/faults/2/propose/expect_committed"
   "pointer":"/faults/3/read/expect_value"
   "pointer":"/faults/0/propose/expect_committed"
-  "pointer":"/faults/2/propose/expect_committed"
-  "pointer":"/faults/3/read/expect_value"
-  "pointer":"/faults/2/propose/expect_committed"
   "pointer":"/faults/2/propose/expect_committed"
   "pointer":"/faults/3/read/expect_value"
   [1]

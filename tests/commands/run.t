@@ -160,10 +160,10 @@ is. On this kind of socket, each write is a message.
   $ good --seeds 3..5 --until-failure 2>/dev/null
   3 of 3 runs as expected (raftsim's built-in Raft)
   $ unmet --until-failure --seed 8 | pick -o '^standard input, seed [0-9]+: expect'
-  standard input, seed 8: /
+  standard input, seed 8: expect
   [1]
   $ unmet --until-failure | pick -o '^standard input, seed [0-9]+: expect'
-  standard input, seed 1: /
+  standard input, seed 1: expect
   [1]
 
 ## All files run with one seed, then all with the next

@@ -41,14 +41,14 @@ In the order of names, and only what may be a scenario.
   $ scenario '"disk": {"fsync": "400ms"}, "expect": {"progress_within": "3s"}' |
   > run - --details | pick -B 1 '^in the first'
   * without a leader, (glob)
-  in the first 1.000000 s, before the wait for progress
+  in the first 1 s, before the wait for progress
   [1]
 
 This run ends before any answer.
 
   $ echo '{"description": "x", "duration": "50ms", "expect": {"progress_within": "never"}}' |
   > run - --details | pick -o '^session - - - [0-9.]+ ms'
-  session - - - 0.0
+  session - - - * ms (glob)
 
 ## It names what failed at the end, with the command that shows it again
 
@@ -76,7 +76,7 @@ This run ends before any answer.
   [1]
   $ export GITHUB_ACTIONS=true
   $ run good.json unmet.json | pick -o '/unmet.json,title=.*::expect'
-  /unmet.json,title=raftsim%3A seed 1::/expect/
+  /unmet.json,title=raftsim%3A seed 1::expect
   [1]
   $ run no.json 2>/dev/null | pick ^::error
   ::error file=no.json,title=raftsim::cannot be read%0Araftsim check no.json

@@ -46,8 +46,8 @@ says so, and the time by its monotonic clock. With FRAGILE, it crashes if that g
   $ steps() { raftsim run "$1" --trace - | pick '^\[.*\] [1-3] '; }
   $ cmp <(steps plain.json) <(steps moved.json)
   $ raftsim run moved.json --strict --details | pick '^ *fault [0-9]'
-  /faults/0: the fault "clock" had no effect: this implementation does not have a time of day
-  /faults/1: the fault "clock" had no effect: this implementation does not have a time of day
+  fault 1 (line 1): the fault "clock" had no effect: this implementation does not have a time of day
+  fault 2 (line 2): the fault "clock" had no effect: this implementation does not have a time of day
   [1]
 
 ## shrink keeps the sign, and says what happens (all)

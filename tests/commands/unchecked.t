@@ -12,7 +12,7 @@ What was asked for is evaluated, or the result names it. test_accounts.py draws 
   progress_within 1 s
   AS EXPECTED
   $ raftsim run s.json --json | pick -o 'the [0-9.]* ms with faults do not count'
-  the 0.600 s with faults do not count
+  the 600 ms with faults do not count
 
 ## The time before a nemesis ends is not called time with faults
 
@@ -36,7 +36,7 @@ What was asked for is evaluated, or the result names it. test_accounts.py draws 
   $ scenario '"expect": {"keeps_promises": true}' >s.json
   $ steps=$(raftsim run s.json --json | python3 -c 'import json, sys; print(json.load(sys.stdin)["steps"])')
   $ raftsim run s.json -q --max-steps $((steps + 50)) | pick -o 'keeps_promises.*: not checked, because the limit on steps'
-  keeps_promises: not checked, because the limit on steps
+  keeps_promises (line 1): not checked, because the limit on steps
   [1]
 
 ## A command that has tested no scenario is undecided
@@ -227,10 +227,10 @@ So does a rise.
 
   $ scenario '"faults": [{"when": {"term_reached": 50}, "crash": "leader"}], "expect": {"terms_at_most": 9}' >s.json
   $ raftsim run s.json --portable -q --node builtin --junit r.xml | pick -o 'fault 1|expect.terms_at_most.*: not checked'
-  /faults/0
-  /expect/terms_at_most: not checked
+  fault 1
+  expect.terms_at_most: not checked
   $ raftsim sweep s.json --portable --seeds 1..2 --junit s.xml 2>&1 | pick -o 'fault 1.*, in 2 runs'
-  /faults/0, in 2 runs
+  fault 1, in 2 runs
   $ grep -c terms_at_most r.xml s.xml
   r.xml:1
   s.xml:1
@@ -238,7 +238,7 @@ So does a rise.
   CHECKS WERE OFF
   $ scenario '"faults": [{"at": "500ms", "crash": "a follower"}], "network": {"drop": {"one_of": ["0%", "3%"]}}, "expect": {"despite_faults": true}' >s.json
   $ raftsim sweep s.json --seeds 1..10 2>&1 | pick -o 'despite_faults.* was not checked in [1-9] runs'
-  despite_faults was not checked in ? runs (glob)
+  despite_faults (line 1) was not checked in ? runs (glob)
 
 ## A test does not pass if no run could check an expectation of --set (all)
 

@@ -185,7 +185,8 @@ static void search_and_count(const struct replayer *replaying, const char *path,
         replay->root_cause.rule[0] != '\0') {
         replay->is_broken_in_test = rule_test_finds(
             replaying->rule_test, replaying->program, replaying->runner.node,
-            replaying->n_workers, replay->root_cause.rule);
+            replaying->n_workers, isolation_limits(NULL).memory_bytes,
+            replay->root_cause.rule);
         if (runner_is_interrupted() || replaying->rule_test->has_error) {
             replay->end = REPLAY_INTERRUPTED;
         }

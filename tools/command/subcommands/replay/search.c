@@ -25,6 +25,7 @@
 #include "tools/command/triage/failure/failure.h"
 #include "tools/command/triage/failure/guilty_place.h"
 #include "tools/command/triage/failure/identity.h"
+#include "tools/command/triage/failure/isolation.h"
 #include "tools/command/triage/failure/rate.h"
 #include "tools/command/triage/failure/replay.h"
 #include "tools/command/triage/failure/replay_state.h"
@@ -32,6 +33,7 @@
 #include "tools/command/workers/jobs/driver.h"
 #include "tools/command/workers/jobs/outcome.h"
 #include "tools/command/workers/jobs/plan.h"
+#include "tools/command/workers/process/pool.h"
 #include "tools/command/workers/runner/runner.h"
 
 /* These runs take a Raft in Python a minute or two. */
@@ -40,7 +42,7 @@ static constexpr uint64_t USUAL_SEARCH_RUNS = 100;
 /* Tracing a run is slow, so a search ends after so many of another cause. */
 static constexpr uint64_t MAX_RUNS_ELSEWHERE = 32;
 
-/* The seeds for one worker. A find waits for the end of its batch. */
+/* The seeds for one worker. It stops at the first run that fails. */
 static constexpr uint32_t BATCH_OF_PROGRAM = 5;
 static constexpr uint32_t BATCH_OF_LIBRARY = 25;
 
@@ -264,17 +266,34 @@ static uint64_t runs_left(const struct searcher *self)
     return runs - sim_min(runs, search->runs);
 }
 
+/* An adapter shares its process with the earlier runs of its batch, which may
+ * have left something in it. */
+static bool may_blame_earlier_runs(const struct searcher *self,
+                                   const struct outcome *outcome)
+{
+    return outcome->failure != nullptr && outcome->replay.end != REPLAY_SAME &&
+           !outcome->replay.is_too_slow &&
+           !program_is_type(self->task->options->simulation.node_type);
+}
+
+/* After a failure, the seeds that are left get new workers. */
 static void take_batch(struct plan *plan, const struct plan_batch *batch,
                        struct driver *driver)
 {
     const struct searcher *self = (struct searcher *)plan;
     struct replay_search *search = &self->replay->search;
-    for (size_t i = 0; i < batch->n_outcomes && runs_left(self) > 0; i++) {
+    size_t n_taken = 0;
+    for (; n_taken < batch->n_outcomes && runs_left(self) > 0; n_taken++) {
+        const struct outcome *outcome = &batch->outcomes[n_taken];
+        if (n_taken > 0 && may_blame_earlier_runs(self, outcome)) {
+            break;
+        }
         search->runs++;
-        search->seed = batch->outcomes[i].seed;
-        take_outcome(self, &batch->outcomes[i]);
+        search->seed = outcome->seed;
+        take_outcome(self, outcome);
     }
-    if (runs_left(self) == 0) {
+    if (runs_left(self) == 0 ||
+        n_taken <= batch->seeds.last - batch->seeds.first) {
         driver_stop(driver);
     }
 }
@@ -297,14 +316,18 @@ static bool run_seeds(struct searcher *self, const char *path)
 {
     const struct search_task *task = self->task;
     const struct sim_node_type *type = task->options->simulation.node_type;
-    struct plan_item item = {
-        .request = {.node = task->request->node, .type = type},
-        .type = type,
-        .path = path,
-        .replays = true,
-        .is_scratch = true,
-        .batch_size =
-            program_is_type(type) ? BATCH_OF_PROGRAM : BATCH_OF_LIBRARY};
+    struct plan_item item = {.request = {.node = task->request->node,
+                                         .type = type,
+                                         .until_failure = true},
+                             .type = type,
+                             .path = path,
+                             .replays = true,
+                             .is_scratch = true,
+                             .batch_size = program_is_type(type)
+                                               ? BATCH_OF_PROGRAM
+                                               : BATCH_OF_LIBRARY};
+    const struct pool_limits limits =
+        isolation_limits(&task->artifact->failure);
     char *executable = self_path(task->program);
     self->plan = (struct plan){.items = &item,
                                .n_items = 1,
@@ -312,14 +335,14 @@ static bool run_seeds(struct searcher *self, const char *path)
                                .executable = executable,
                                .n_workers = task->n_workers,
                                .on_tick = show_progress,
-                               .has_no_run_limit = true,
-                               .memory_bytes = task->request->memory_bytes,
+                               .limits = &limits,
                                .refusal = REFUSAL_NEVER,
                                .progress = PLAN_QUIET};
 
-    /* The search may grow while it runs, and its seeds may wrap around. */
+    /* The search may stop or grow while it runs, and its seeds may wrap around.
+     */
     enum driver_end end = DRIVER_DONE;
-    while (end == DRIVER_DONE && runs_left(self) > 0) {
+    while (end != DRIVER_GIVEN_UP && runs_left(self) > 0) {
         uint64_t first = task->artifact->seed + self->replay->search.runs + 1;
         item.request.seeds = (struct option_seeds){
             .given = true,

@@ -211,7 +211,8 @@ static bool confirm_fix(struct replayer *replayer,
     }
     kept->replay.breaks_rule = rule_test_finds(
         &replayer->rule_test, replayer->sweep->options.program, old->node,
-        replayer->plan.n_workers, old->root_cause.rule);
+        replayer->plan.n_workers, plan_memory_bytes(&replayer->plan),
+        old->root_cause.rule);
     return !replayer->rule_test.has_error && !runner_is_interrupted();
 }
 
@@ -254,6 +255,9 @@ enum driver_end sweep__replay_corpus(struct sweep *sweep)
         const struct sweep_corpus_file *old = &sweep->corpus[i];
         items[i] = (struct plan_item){options->request, options->type,
                                       old->path, .replays = true};
+        if (node_is_builtin(options->request.node)) {
+            items[i].request.node = NULL; /* Each file has its own. */
+        }
         /* A search would not fit into the limits of one seed. */
         items[i].request.search = (struct option_number){.given = true};
         items[i].request.seeds.range = (struct seeds){old->seed, old->seed};

@@ -53,9 +53,8 @@ static void print_failure_table(const struct sweep_report *report, FILE *out)
         for (size_t k = 0; k < scenario->n_failures && rows < MAX_ROWS; k++) {
             print_cell(out, scenario->path);
             fprintf(out, "| %" PRIu64 " ", scenario->failures[k].seed);
-            print_cell(out, wording_of_failure(&scenario->failures[k].id,
-                                               &scenario->source)
-                                .text);
+            print_cell(
+                out, wording_of_failure(&scenario->failures[k].id, NULL).text);
             print_cell(out, scenario->failures[k].repro_command);
             fputs("|\n", out);
             rows++;
@@ -129,7 +128,7 @@ void sweep_report_to_github(const struct sweep_report *report, FILE *out)
             github_annotate(
                 "error", scenario->path, 0,
                 sim_phrase("raftsim: seed %" PRIu64, failure->seed).text,
-                wording_of_failure(&failure->id, &scenario->source).text,
+                wording_of_failure(&failure->id, NULL).text,
                 failure->repro_command, out);
         }
     }

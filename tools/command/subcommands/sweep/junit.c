@@ -19,11 +19,10 @@
     "(--strict)"
 
 /* Appends one failure among those of a test case. */
-static void add_failure(struct sim_text *text, const struct failed_run *failure,
-                        const struct scenario_source *source)
+static void add_failure(struct sim_text *text, const struct failed_run *failure)
 {
     sim_text_add(text, "seed %" PRIu64 ": %s\n", failure->seed,
-                 wording_of_failure(&failure->id, source).text);
+                 wording_of_failure(&failure->id, NULL).text);
     /* The line of these has their message already. */
     if (failure->id.type != FAILURE_EXPECTATION &&
         failure->id.type != FAILURE_CONTRACT && failure->id.detail[0] != '\0') {
@@ -39,13 +38,22 @@ static void add_failure(struct sim_text *text, const struct failed_run *failure,
     sim_text_add(text, "To reproduce it: %s\n", failure->repro_command);
 }
 
+/* A merged report has to give the same file, so that names no lines. */
+static struct remark_counts remarks_of(const struct sweep_scenario *scenario)
+{
+    struct remark_counts remarks = scenario->remarks;
+    remarks.source = NULL;
+    return remarks;
+}
+
 static void add_untested_parts(struct sim_text *text,
                                const struct sweep_scenario *scenario)
 {
     uint64_t runs = ranges_size(&scenario->seeds_run);
     struct output_capture capture;
     output_capture_begin(&capture);
-    remark_counts_print(&scenario->remarks, runs, capture.file);
+    const struct remark_counts remarks = remarks_of(scenario);
+    remark_counts_print(&remarks, runs, capture.file);
     char *lines = output_capture_end(&capture);
     sim_text_put(text, runs == 0 ? "no seed was run\n" : lines);
     free(lines);
@@ -56,8 +64,8 @@ static void add_caveats(struct sim_text *text,
 {
     struct output_capture capture;
     output_capture_begin(&capture);
-    remark_counts_print_caveats(&scenario->remarks,
-                                ranges_size(&scenario->seeds_run),
+    const struct remark_counts remarks = remarks_of(scenario);
+    remark_counts_print_caveats(&remarks, ranges_size(&scenario->seeds_run),
                                 scenario->path, capture.file);
     char *lines = output_capture_end(&capture);
     if (lines[0] != '\0') {
@@ -76,7 +84,7 @@ static struct junit_case case_of_scenario(const struct sweep_scenario *scenario,
     if (scenario->n_failures > 0) {
         one.failure = failure_name(&first->id);
         sim_text_add(&one.message, "seed %" PRIu64 ": %s", first->seed,
-                     wording_of_failure(&first->id, &scenario->source).text);
+                     wording_of_failure(&first->id, NULL).text);
     } else if (is_untested) {
         one.failure = "tested_nothing";
         sim_text_put(&one.message, UNTESTED_MESSAGE);
@@ -90,7 +98,7 @@ static struct junit_case case_of_scenario(const struct sweep_scenario *scenario,
                      scenario->n_failures - 1);
     }
     for (size_t i = 0; i < scenario->n_failures; i++) {
-        add_failure(&one.text, &scenario->failures[i], &scenario->source);
+        add_failure(&one.text, &scenario->failures[i]);
     }
     if (is_untested && scenario->n_failures > 0) {
         sim_text_put(&one.text, "Besides, " UNTESTED_MESSAGE ":\n");
@@ -114,7 +122,7 @@ static struct junit_case case_of_corpus_entry(const struct sweep_kept *kept)
                      kept->run.repro_command);
     } else if (sweep_kept_fails(kept)) {
         one.failure = failure_name(&kept->run.id);
-        add_failure(&one.text, &kept->run, NULL);
+        add_failure(&one.text, &kept->run);
     }
     free(what);
     return one;

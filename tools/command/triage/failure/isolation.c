@@ -74,9 +74,9 @@ static int work_isolated(struct child_work *self)
 }
 
 /* Without --max-memory, a leak must still not take the machine. */
-static struct pool_limits limits_of(const struct isolated_work *work)
+struct pool_limits isolation_limits(const struct failure *repeats)
 {
-    bool has_hung = work->repeats != NULL && failure_is_hang(work->repeats);
+    bool has_hung = repeats != NULL && failure_is_hang(repeats);
     struct pool_limits limits = {
         .memory_bytes = child_own_memory_limit(),
         .step_us = watchdog_step_limit_us(has_hung ? 0 : SINGLE_RUN_STEP_US)};
@@ -84,8 +84,7 @@ static struct pool_limits limits_of(const struct isolated_work *work)
         limits.memory_bytes = (uint64_t)sysconf(_SC_PHYS_PAGES) / 2 *
                               (uint64_t)sysconf(_SC_PAGESIZE);
     }
-    if (has_hung && failure_is_slow_run(work->repeats) &&
-        guard_record() != NULL) {
+    if (has_hung && failure_is_slow_run(repeats) && guard_record() != NULL) {
         limits.silence_us = watchdog_step_limit_us(WORKERS_SILENCE_US);
     }
     return limits;
@@ -130,7 +129,7 @@ static void take_end(struct pool_client *self, uint32_t job,
 static struct child_end run_in_child(struct child_task *task,
                                      struct death *death)
 {
-    const struct pool_limits limits = limits_of(task->work);
+    const struct pool_limits limits = isolation_limits(task->work->repeats);
     struct waiter waiter = {{.end = take_end, .turn = pass_on_interrupt},
                             .death = death};
     waiter.pool = pool_new(&(struct pool_options){.workers = 1}, &waiter.base);
@@ -167,7 +166,7 @@ static void *work_in_thread(void *data)
 static struct child_end run_in_thread(struct child_task *task,
                                       struct death *death)
 {
-    const struct pool_limits limits = limits_of(task->work);
+    const struct pool_limits limits = isolation_limits(task->work->repeats);
     struct crash_record *record = crash_record_own();
     struct watchdog watchdog = {.record = record, .process = getpid()};
     struct thread_task thread = {

@@ -5,6 +5,7 @@
 
 #include "tools/command/triage/failure/artifact.h"
 #include "tools/command/triage/failure/post_mortem.h"
+#include "tools/command/workers/process/pool.h"
 
 /* The child's work. Embed it as the first member of a struct to add context. */
 struct isolated_work {
@@ -24,6 +25,10 @@ bool isolation_is_needed(const struct runner_options *options);
 /* Like isolation_is_needed(), but true if the saved run's process died. */
 bool isolation_is_needed_for(const struct artifact *artifact,
                              const struct runner_options *options);
+
+/* Returns the limits of a single run that repeats this failure, or NULL. They
+ * are wider than a worker's. */
+struct pool_limits isolation_limits(const struct failure *repeats);
 
 /* Runs the work in a child. Returns true and sets `*code` if it came to its
  * end. Returns false and sets `*death`, to be cleared, if the process ended

@@ -49,18 +49,29 @@ static void take_end(struct pool_client *client, uint32_t job,
 
 /* Returns the test's report, to be freed, or NULL. */
 static char *run_test(const char *program, const char *node, uint32_t n_workers,
-                      const char *folder)
+                      uint64_t memory_bytes, const char *folder)
 {
     const char *runs =
         launch_kind_of(node) != LAUNCH_NONE ? "required" : RUNS_OF_LIBRARY;
     char *path = self_path(program);
     const struct sim_phrase jobs = sim_phrase("--jobs=%" PRIu32, n_workers);
+    const struct sim_phrase memory =
+        sim_phrase("--max-memory=%" PRIu64 "MiB", memory_bytes >> 20);
     /* With the default number of workers, the last argument is left out. */
-    const char *const argv[] = {
-        path,     "test",   "--node",      node,
-        "--runs", runs,     "--no-shrink", "--failures",
-        folder,   "--json", "-",           n_workers > 0 ? jobs.text : NULL,
-        NULL};
+    const char *const argv[] = {path,
+                                "test",
+                                "--node",
+                                node,
+                                "--runs",
+                                runs,
+                                "--no-shrink",
+                                "--failures",
+                                folder,
+                                "--json",
+                                "-",
+                                memory.text,
+                                n_workers > 0 ? jobs.text : NULL,
+                                NULL};
     struct test_process process = {.base = {take_line, take_end, NULL}};
     const struct pool_options options = {
         .workers = 1, .is_interrupted = runner_is_interrupted};
@@ -101,14 +112,16 @@ static void read_breaches(struct rule_test *test, const char *report)
 }
 
 static void make_test(struct rule_test *test, const char *program,
-                      const char *node, uint32_t n_workers)
+                      const char *node, uint32_t n_workers,
+                      uint64_t memory_bytes)
 {
     struct scratch scratch = {.folder = NULL};
     test->count = 0;
     test->has_error = true;
     snprintf(test->node, sizeof test->node, "%s", node);
     if (scratch_folder(&scratch) != NULL) {
-        char *report = run_test(program, node, n_workers, scratch.folder);
+        char *report =
+            run_test(program, node, n_workers, memory_bytes, scratch.folder);
         read_breaches(test, report);
         free(report);
         remove_saved_failures(&scratch);
@@ -120,10 +133,11 @@ static void make_test(struct rule_test *test, const char *program,
 }
 
 bool rule_test_finds(struct rule_test *test, const char *program,
-                     const char *node, uint32_t n_workers, const char *rule)
+                     const char *node, uint32_t n_workers,
+                     uint64_t memory_bytes, const char *rule)
 {
     if (strcmp(test->node, node) != 0) {
-        make_test(test, program, node, n_workers);
+        make_test(test, program, node, n_workers, memory_bytes);
     }
     for (size_t i = 0; i < test->count; i++) {
         if (strcmp(test->rules[i], rule) == 0) {

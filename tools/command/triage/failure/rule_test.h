@@ -24,9 +24,11 @@ struct rule_test {
 /* Returns whether the node breaks the rule anywhere, because a renamed function
  * cannot be told from another one. It makes the test unless that is done.
  * `program` is raftsim's name, as typed, and `n_workers` is 0 for the default.
+ * Each worker may take `memory_bytes`, as the run that it has to confirm could.
  * If `has_error` is set afterwards, it has printed why, and false means
  * nothing. */
 bool rule_test_finds(struct rule_test *test, const char *program,
-                     const char *node, uint32_t n_workers, const char *rule);
+                     const char *node, uint32_t n_workers,
+                     uint64_t memory_bytes, const char *rule);
 
 #endif

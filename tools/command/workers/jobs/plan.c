@@ -192,8 +192,8 @@ static struct job *begin_batch(struct planner *planner,
     if (!pending->job.request.seeds.given) {
         pending->job.request.seed.value = seeds.first;
     }
-    if (plan->has_no_run_limit) {
-        pending->job.limits.cpu_us = pending->job.limits.silence_us = 0;
+    if (plan->limits != NULL) {
+        pending->job.limits = *plan->limits;
     }
     pending->planner = planner;
     pending->n_open = 1;

@@ -1,6 +1,7 @@
 #include "tools/command/workers/runner/request.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/base/text.h"
 #include "tools/command/cli/options.h"
@@ -124,6 +125,11 @@ struct strvec run_request_argv(const struct run_request *request,
     strvec_add(&arguments, "%s", command);
     strvec_add(&arguments, "--json");
     add_options(request, command, FORWARD_TO_WORKERS, &arguments);
+    /* That is the default, except for a saved failure. */
+    if (strcmp(command, "replay") == 0 && request->node != NULL &&
+        strcmp(request->node, NODE_BUILTIN) == 0) {
+        strvec_add(&arguments, "--node=" NODE_BUILTIN);
+    }
     if (n_files > 0) {
         strvec_add(&arguments, "--");
     }

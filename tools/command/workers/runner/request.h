@@ -248,7 +248,7 @@ static const struct option_row run_request_rows[] = {
              "files with one seed, then all with the next. Only runs that fail "
              "are printed, one a line, and totals at the end; with --json, "
              "every run."},
-    {.name = "seeds",
+    {.name = "worker-seeds",
      .value = "A..B",
      .is_for_workers = true,
      .type = &request_seeds,
