@@ -143,10 +143,13 @@ static void read_place(struct sim_json *json, struct guilty_place *place)
     }
     snprintf(place->line, sizeof place->line, "%s", line);
     terminal_make_plain(place->line, TERMINAL_ONE_LINE);
-    guilty_place_read_functions(place, functions);
 
     object = sim_json_member(json, sim_json_top(json), "identity");
-    for (enum identity_part i = 0; object != NULL && i < IDENTITY_PARTS; i++) {
+    if (object == NULL) {
+        place->cause = migrate_cause(functions);
+        return;
+    }
+    for (enum identity_part i = 0; i < IDENTITY_PARTS; i++) {
         identity_set(&place->cause, i,
                      newer_text_of(json, object, identity_key(i)));
     }

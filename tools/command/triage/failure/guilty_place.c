@@ -9,9 +9,8 @@
 #include "sim/engine/random/recording.h"
 #include "tools/command/workers/runner/runner.h"
 
-/* The text of a place has so many functions, with this between them. */
+/* The text of a place has so many functions. */
 #define MAX_FRAMES 3u
-#define FROM ", from "
 
 struct guilty_place guilty_place_of(const struct diagnosis *diagnosis)
 {
@@ -76,41 +75,18 @@ bool guilty_place_is_known(const struct guilty_place *place)
     return identity_has(&place->cause, IDENTITY_FUNCTION);
 }
 
-/* Appends the first parts of a list, with another separator. */
-static void add_parts(struct sim_text *text, const char *list,
-                      const char *separator, const char *new_separator,
-                      size_t most)
-{
-    for (size_t i = 0; i < most && list != NULL && list[0] != '\0'; i++) {
-        const char *end = strstr(list, separator);
-        size_t size = end != NULL ? (size_t)(end - list) : strlen(list);
-        sim_text_add(text, "%s%.*s", text->size > 0 ? new_separator : "",
-                     (int)size, list);
-        list = end != NULL ? end + strlen(separator) : NULL;
-    }
-}
-
 char *guilty_place_functions(const struct guilty_place *place)
 {
     struct sim_text text = {0};
     sim_text_put(&text, place->cause.parts[IDENTITY_FUNCTION]);
-    add_parts(&text, place->cause.parts[IDENTITY_CALLERS], IDENTITY_CALLED_BY,
-              FROM, MAX_FRAMES - 1);
+    const char *callers = place->cause.parts[IDENTITY_CALLERS];
+    for (size_t i = 1; i < MAX_FRAMES && callers[0] != '\0'; i++) {
+        const char *end = strstr(callers, IDENTITY_CALLED_BY);
+        size_t size = end != NULL ? (size_t)(end - callers) : strlen(callers);
+        sim_text_add(&text, ", from %.*s", (int)size, callers);
+        callers = end != NULL ? end + strlen(IDENTITY_CALLED_BY) : "";
+    }
     return text.bytes;
-}
-
-void guilty_place_read_functions(struct guilty_place *place, const char *text)
-{
-    const char *rest = strstr(text, FROM);
-    struct sim_text function = {0};
-    struct sim_text callers = {0};
-    add_parts(&function, text, FROM, "", 1);
-    add_parts(&callers, rest != NULL ? rest + strlen(FROM) : NULL, FROM,
-              IDENTITY_CALLED_BY, MAX_FRAMES - 1);
-    identity_set(&place->cause, IDENTITY_FUNCTION, function.bytes);
-    identity_set(&place->cause, IDENTITY_CALLERS, callers.bytes);
-    free(function.bytes);
-    free(callers.bytes);
 }
 
 void guilty_place_put(struct sim_json_writer *json, const char *key,

@@ -33,10 +33,6 @@ bool guilty_place_is_known(const struct guilty_place *place);
  * frees that. */
 char *guilty_place_functions(const struct guilty_place *place);
 
-/* Sets the cause from that text, which is all that older saved failures have.
- */
-void guilty_place_read_functions(struct guilty_place *place, const char *text);
-
 /* Writes the member `key`, if the place is known. */
 void guilty_place_put(struct sim_json_writer *json, const char *key,
                       const struct guilty_place *place);

@@ -1,5 +1,6 @@
 #include "tools/command/triage/failure/migrate.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -91,6 +92,27 @@ void migrate_failure(struct failure *failure, uint64_t machine_version,
                    SIM_CHECK_STEP_REFUSED_INPUT) {
         split_refused_input(failure, message);
     }
+}
+
+struct identity migrate_cause(const char *functions)
+{
+    static const char from[] = ", from ";
+    struct identity cause = {};
+    struct sim_text callers = {};
+    char *function = sim_strdup(functions);
+    for (char *end = strstr(function, from); end != nullptr;) {
+        const char *caller = end + strlen(from);
+        *end = '\0';
+        end = strstr(caller, from);
+        sim_text_add(&callers, "%s%.*s",
+                     callers.size > 0 ? IDENTITY_CALLED_BY : "",
+                     end != nullptr ? (int)(end - caller) : INT_MAX, caller);
+    }
+    identity_set(&cause, IDENTITY_FUNCTION, function);
+    identity_set(&cause, IDENTITY_CALLERS, callers.bytes);
+    free(callers.bytes);
+    free(function);
+    return cause;
 }
 
 const char *migrate_crash_error(const char *message)

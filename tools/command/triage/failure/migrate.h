@@ -11,6 +11,7 @@
 #include <stdint.h>
 
 #include "tools/command/triage/failure/failure.h"
+#include "tools/command/triage/failure/identity.h"
 
 /* Migrates the failure of a saved file, which has this label (machine.h) and
  * this message. */
@@ -20,6 +21,10 @@ void migrate_failure(struct failure *failure, uint64_t machine_version,
 /* Returns the error of a crash from its message, or "". It is for the files of
  * releases up to 1.1.0, which have no member for it. */
 const char *migrate_crash_error(const char *message);
+
+/* Returns the cause of a saved failure that has no "identity", from the
+ * functions of its place: "send_to, from campaign, from tick". */
+struct identity migrate_cause(const char *functions);
 
 /* Migrates the report of a test or a sweep. Returns false if its release is
  * neither this one nor an earlier one. */

@@ -8,6 +8,7 @@
 #include "sim/checks/safety/checks.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/triage/failure/failure.h"
+#include "tools/command/triage/failure/identity.h"
 #include "tools/command/triage/failure/migrate.h"
 
 /* Returns a failure of a program, as it is read from a file with this label. */
@@ -94,4 +95,16 @@ Test(migrate, a_report_of_a_later_release_is_refused)
     cr_expect(migrate_report(earlier));
     cJSON_Delete(later);
     cJSON_Delete(earlier);
+}
+
+Test(migrate, a_place_without_an_identity_gives_its_function_and_callers)
+{
+    struct identity cause = migrate_cause("send_to, from campaign, from tick");
+    cr_expect_str_eq(cause.parts[IDENTITY_FUNCTION], "send_to");
+    cr_expect_str_eq(cause.parts[IDENTITY_CALLERS],
+                     "campaign" IDENTITY_CALLED_BY "tick");
+
+    cause = migrate_cause("vote");
+    cr_expect_str_eq(cause.parts[IDENTITY_FUNCTION], "vote");
+    cr_expect_str_empty(cause.parts[IDENTITY_CALLERS]);
 }
