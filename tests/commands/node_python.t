@@ -279,7 +279,7 @@ An answer takes 0.4 s by the Raft's clock. The network is faster after the durat
   $ scenario '"network": {"delay": "20ms"}, "workload": {"clients": 0},
   >   "expect": {"progress_within": "2s"}' >slow.json
   $ node=./mine.py run slow.json --details | pick '^availability|AS EXPECTED|FAILED'
-  availability 1.000000 s without a leader
+  availability 1 s without a leader
   AS EXPECTED (--node ./mine.py)
 
 ## The repetitions of clients do not bury a slow leader (all)

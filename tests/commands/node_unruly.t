@@ -64,7 +64,7 @@ It is shown on request, with its node and its step.
 ## A crash has its node, its step and its stack (all)
 
   $ build; UNRULY=assert with run s.json | pick -v '^[0-9]+ '
-  s.json, seed 1: node 2 ended its process in step 11 at 0.600000 s: killed by SIGABRT: Assertion `node->random % 2 == 0' failed (--node ./u.so)
+  s.json, seed 1: node 2 ended its process in step 11 at 0.600 s: killed by SIGABRT: Assertion `node->random % 2 == 0' failed (--node ./u.so)
   In step 11, node 2 fails an assertion:
   u.c:N, in test_parity
   => assert(node->random % 2 == 0);
@@ -183,7 +183,7 @@ Earlier releases saved no site.
 
   $ build; export RAFTSIM_STEP_SECONDS=1 UNRULY=sleep
   $ with run s.json --failures f --trace t | pick 'hung|>|saved'; tail -n 1 t
-  s.json, seed 1: node 2 hung in step 11 at 0.600000 s: no sign of life for 1.000 s (--node ./u.so)
+  s.json, seed 1: node 2 hung in step 11 at 0.600 s: no sign of life for 1.000 s (--node ./u.so)
   => sleep(1000 * node->id);
   The failure is saved in f.
   [   0.600000] 2  timer
@@ -265,7 +265,7 @@ It is accused of asking for an absurd size.
   $ with sweep s.json --seeds 1..30 -q
   PASSED: 30 runs (--node ./u.so)
   $ UNRULY=freed with explain - <s.json | pick 'Sanitizer:|In step|The memory|^=>'
-  standard input, seed 1: node 2 ended its process in step 11 at 0.600000 s: killed by SIGABRT: AddressSanitizer: heap-use-after-free, WRITE of size 1 (--node ./u.so)
+  standard input, seed 1: node 2 ended its process in step 11 at 0.600 s: killed by SIGABRT: AddressSanitizer: heap-use-after-free, WRITE of size 1 (--node ./u.so)
   In step 11, node 2 misuses memory:
   => block[node->random] = 1;
   The memory was freed here:

@@ -28,9 +28,9 @@ If raftsim is the storage, the checksums are its own.
   [1]
   $ scenario '"workload": {"clients": 0}, "disk": {"fsync_lies": "50%"}, "initial": [{"node": 1, "log": [1]}]' >s.json
   $ for storage in files raftsim; do
-  >   raftsim run s.json --node "$complete $storage" | pick -o '^/[a-z_/]*|^(NOT TESTED|AS EXPECTED)' | xargs
+  >   raftsim run s.json --node "$complete $storage" | pick -o '^(disk.fsync_lies|initial|NOT TESTED|AS EXPECTED)' | xargs
   > done
-  /disk/fsync_lies /initial NOT TESTED
+  disk.fsync_lies initial NOT TESTED
   AS EXPECTED
 
 ## A setting wins over the limits of a program, and over what --portable changes (all)

@@ -206,15 +206,15 @@ Some seeds have to transfer leadership, so that step is needed, and no remark na
   $ with '"nemeses": [{"every": "20s", "crash": 1}], "faults": [{"at": "2s", "transfer": 1}]' >a.json
   $ sweep() { raftsim sweep a.json -j 2 --seeds 1..60 "$@" 2>/dev/null; }
   $ sweep --json all | pick '^ *nemesis'
-  /nemeses/0 (every seed): the nemesis "crash" never struck: its first turn would have come after its end
+  nemesis 1 (line 1), in every seed: the nemesis "crash" never struck: its first turn would have come after its end
   $ sweep --strict | pick 'FAILED|fault 1'
   FAILED: a part of a scenario tested nothing, or not what it seems to (--strict) (raftsim's built-in Raft)
   [1]
   $ sweep --strict -q | pick -o 'nemesis 1.*, in every seed'
-  /nemeses/0 (every seed)
+  nemesis 1 (line 1), in every seed
   [1]
   $ raftsim merge all --strict | pick -o 'nemesis 1.*, in every seed'
-  /nemeses/0 (every seed)
+  nemesis 1, in every seed
   [1]
   $ for i in 1 2 3; do sweep --shard $i/3 --json $i >/dev/null; done
   $ raftsim merge 3 1 2 1 --json m >/dev/null; cmp m all && grep -o '"pointer":"/nemeses/0","seeds":[0-9]*' m

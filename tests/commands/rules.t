@@ -21,8 +21,8 @@ the terms of node 1, so the seed decides which rule is broken first.
   breaks the rule one_vote
   FAILED: the rule one_vote was broken (--node 'python3 forgets.py')
   [1]
-  $ raftsim run s.json --node 'python3 gifts.py' --rules --json | pick -o '"failure":[^}]*}'
-  "failure":{"what":"expectation","kind":"/expect/keeps_rules","rule":"no_vote_in_new_term"}
+  $ raftsim run s.json --node 'python3 gifts.py' --rules --json | pick -o '"failure":[^}]*"rule":"[a-z_]*"'
+  "failure":{"what":"expectation","kind":"/expect/keeps_rules","rule":"no_vote_in_new_term"
   [1]
 
 ## A page shows the broken rule (all)
@@ -42,9 +42,9 @@ the terms of node 1, so the seed decides which rule is broken first.
 ## It stands for the run beside other unmet expectations (all)
 
   $ scenario '"expect": {"commits_at_least": 100000}' >more.json
-  $ raftsim run more.json --node 'python3 forgets.py' --rules --json | pick -o '"failure":[^}]*}|"problem":"[^ ]*'
+  $ raftsim run more.json --node 'python3 forgets.py' --rules --json | pick -o '"failure":[^}]*"rule":"[a-z_]*"|"problem":"[^ ]*'
   "problem":"/expect/keeps_rules:
-  "failure":{"what":"expectation","kind":"/expect/commits_at_least, /expect/keeps_rules","rule":"one_vote"}
+  "failure":{"what":"expectation","kind":"/expect/commits_at_least, /expect/keeps_rules","rule":"one_vote"
   [1]
 
 ## A sweep counts each rule apart, and its reports name it (all)

@@ -140,8 +140,8 @@ The part of the scenario that a setting leads to, as a saved failure holds it.
   $ raftsim shrink good.json "$@" --time 10m -j 1 2>/dev/null | pick -o '"elections_at_most": 0'
   "elections_at_most": 0
   $ raftsim compare good.json --node builtin --seeds 1..1 "$@" | pick -o '^good.json.* expect[.][a-z_]*'
-  good.json misses /expect/elections_at_most
-  good.json 1 /expect/elections_at_most
+  good.json misses expect.elections_at_most
+  good.json 1 expect.elections_at_most
   $ for command in 'sweep good.json --seeds 1..1' 'explain good.json' 'shrink good.json' \
   >     'compare good.json --node builtin' 'test --runs 1' 'hunt --draw 1 -b b -s good.json'; do
   >   refused raftsim $command --set nodes=0 | pick -o 'with nodes=0'

@@ -229,7 +229,7 @@ def uses_of_own_path(top: Path) -> list[str]:
 
 
 def writes_to_cluster(top: Path) -> list[str]:
-    """Returns a fault for each change of the cluster's fields outside sim/engine/world."""
+    """Returns a fault for each change of the cluster outside sim/engine/world."""
     field = r"\bcluster->(?:\w|\.|\[(?:[^][]|\[[^]]*\])*\])+"
     write = re.compile(
         rf"{field}\s*(?:(?:[-+*/%|&^]|<<|>>)?=(?!=)|\+\+|--)"

@@ -44,7 +44,7 @@ struct sim_traits {
     bool needs_old_logs; /* It may refer to any earlier log; none is freed. */
 
     /* How it runs: */
-    bool has_threads;      /* One input may run several threads. */
+    bool has_threads; /* One input may run several threads. */
     bool makes_calls; /* It makes system calls (sim/engine/linux/kernel.h). */
     bool has_text_outputs; /* It answers each input with a line of JSON. */
     bool has_costly_steps; /* A run that does not advance is then cut short. */

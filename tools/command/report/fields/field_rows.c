@@ -1,6 +1,7 @@
 #include "tools/command/report/fields/field_rows.h"
 
 #include <assert.h>
+#include <cjson/cJSON.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,6 +12,7 @@
 #include "sim/checks/safety/checker.h"
 #include "sim/engine/faults/asks.h"
 #include "sim/engine/run/simulation.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/host/program/program.h"
 

@@ -3,7 +3,7 @@
 #ifndef TOOLS_COMPOSE_QUIET_STEPS_H
 #define TOOLS_COMPOSE_QUIET_STEPS_H
 
-#include "sim/node.h"                           /* IWYU pragma: export */
+#include "sim/node.h"                                  /* IWYU pragma: export */
 #include "tools/command/search/compose/compose.h"      /* IWYU pragma: export */
 #include "tools/command/search/compose/data.h"         /* IWYU pragma: export */
 #include "tools/command/search/compose/quiet_tables.h" /* IWYU pragma: export */

@@ -10,6 +10,7 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/scratch.h"
 #include "tools/command/search/plan/stage.h"
+#include "tools/command/triage/diagnosis/diagnosis.h"
 #include "tools/command/triage/failure/failed_run.h"
 #include "tools/command/triage/failure/failure.h"
 #include "tools/command/triage/failure/identity.h"

@@ -9,6 +9,7 @@
 #include "tools/command/cli/strvec.h"
 #include "tools/command/report/remark_counts.h"
 #include "tools/command/triage/failure/failed_run.h"
+#include "tools/command/triage/failure/failure.h"
 #include "tools/command/workers/jobs/outcome.h"
 #include "tools/command/workers/jobs/plan.h"
 #include "tools/command/workers/runner/other_rafts.h"

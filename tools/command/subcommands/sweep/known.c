@@ -11,6 +11,7 @@
 #include "tools/command/triage/causes/findings.h"
 #include "tools/command/triage/diagnosis/diagnosis.h"
 #include "tools/command/triage/failure/artifact.h"
+#include "tools/command/triage/failure/failure.h"
 #include "tools/command/triage/failure/identity.h"
 
 bool sweep_has_reference(const struct sweep_report *report)

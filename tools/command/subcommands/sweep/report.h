@@ -36,8 +36,8 @@ struct sweep_scenario {
     bool ends_at_rule;        /* Whether it has the key "only_rule". */
     /* Its file, to name lines. It is all zero in a report that was read. */
     struct scenario_source source;
-    struct ranges seeds_run;  /* Seeds that were run. */
-    uint32_t lacks;           /* Wanted SIM_FEATURE_ bits the node lacks. */
+    struct ranges seeds_run;     /* Seeds that were run. */
+    uint32_t lacks;              /* Wanted SIM_FEATURE_ bits the node lacks. */
     struct failed_run *failures; /* Ordered by seed. */
     size_t n_failures, failures_capacity;
     struct sweep_digest *digests; /* Ordered by batch. */

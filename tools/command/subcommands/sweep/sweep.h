@@ -35,9 +35,9 @@ struct sweep {
     struct sweep_corpus_file *corpus; /* In the order of their names. */
     size_t n_corpus;
     struct sweep_report report;
-    bool has_clusters;        /* Whether any run may have several nodes. */
-    struct scratch scratch;   /* Temporary files. */
-    enum driver_end end;      /* Why the sweep ended. */
+    bool has_clusters;      /* Whether any run may have several nodes. */
+    struct scratch scratch; /* Temporary files. */
+    enum driver_end end;    /* Why the sweep ended. */
 };
 
 /* Reads the scenarios. Returns false, after printing why, if one is not valid.

@@ -75,12 +75,12 @@ struct plan {
     /* All batches of an item come before those of the next. A worker is shared
      * only by items with the same request, so fewer are started. */
     bool is_item_by_item;
-    bool hang_ends_batch;     /* a hung run skips the rest of its batch */
-    bool is_foreign;          /* `executable` is the user's: reuse no worker */
-    uint32_t shard, shards;   /* 2, 3: run only part 2 of 3; 0: all */
-    uint64_t time_us;         /* start batches for this long; 0: no limit */
-    uint64_t silence_us;      /* longest wait for a run's result; 0: default */
-    uint64_t memory_bytes;    /* limit of each worker; 0: the default */
+    bool hang_ends_batch;   /* a hung run skips the rest of its batch */
+    bool is_foreign;        /* `executable` is the user's: reuse no worker */
+    uint32_t shard, shards; /* 2, 3: run only part 2 of 3; 0: all */
+    uint64_t time_us;       /* start batches for this long; 0: no limit */
+    uint64_t silence_us;    /* longest wait for a run's result; 0: default */
+    uint64_t memory_bytes;  /* limit of each worker; 0: the default */
     /* Unless NULL, these replace all limits of a worker. */
     const struct pool_limits *limits;
     enum job_refusal refusal; /* which exits of a worker end the whole plan */
