@@ -1,5 +1,5 @@
 /* The table of actions: the faults and requests that a scenario can cause.
- * sim/README.md, "Extending the simulator", lists what a new fault needs. */
+ * sim/README.md, "Adding a fault", lists what a new fault needs. */
 #ifndef SIM_SCENARIO_ACTION_TABLE_H
 #define SIM_SCENARIO_ACTION_TABLE_H
 

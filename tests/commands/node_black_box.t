@@ -44,7 +44,10 @@ A black box shows nothing but the results of its service. complete.py is one wit
 ## What a scenario expects of the state is not checked, and a remark says so (all)
 
   $ run writes.json '' --set 'expect={"elections_at_least": 1, "answers_at_least": 1}' \
-  >   --set 'nemeses=[{"when": {"sent": "vote_request"}, "crash": "it"}]' | pick '^(nemesis|expect|UNDEC)' | cut -d'(' -f1 | squeeze
+  >   --set 'nemeses=[{"when": {"sent": "vote_request"}, "crash": "it"}]' | pick '^(nemesis|expect[:.]|UNDEC)' | cut -d'(' -f1 | squeeze
+  nemesis 1: the nemesis "crash" never struck: it waits for {"sent": "vote_request"}, which a black box does not show
+  expect: what it expects of leaders, terms, commits, logs and members was not checked, because a black box hides them
+  expect.elections_at_least: not checked, because a black box hides its state
   UNDECIDED: 1 expectation could not be checked
   [1]
   $ run writes.json '' --set expect.answers_at_least=1000 | pick -o '^FAILED'

@@ -44,10 +44,10 @@ As if the code had changed: a failure is gone, or another one, or another run co
   some-21.json
   some-36.json
   $ keep; alter 21; again | pick 'corpus, some-21'
-  corpus, some-21.json: fails differently: /expect/commits_at_least: ...; it was: expectation: other/commits_at_least
+  corpus, some-21.json: fails differently: expect.commits_at_least: ...; it was: expectation: other/commits_at_least
   [1]
   $ keep; diverge 21; again | pick 'corpus, some-21'
-  corpus, some-21.json: diverged at step 4, and still failing: /expect/commits_at_least: ...
+  corpus, some-21.json: diverged at step 4, and still failing: expect.commits_at_least: ...
   [1]
   $ fix 21; again | pick 'corpus, some-21'
   corpus, some-21.json: diverged at step 4, and not failing; it was: expectation: /expect/commits_at_least
@@ -95,7 +95,7 @@ So does one that was edited.
   [1]
   $ keep; fix 14; sweep some.json --seeds 1..40 --corpus c | short | pick 'some-14.json:|seed 14:'
   corpus, some-14.json: fixed; it was: expectation: /expect/commits_at_least
-  some.json, seed 14: /expect/commits_at_least: ...
+  some.json, seed 14: expect.commits_at_least (line 1): ...
   [1]
 
 Another failure of the same seed takes no file away.
@@ -151,7 +151,7 @@ Then it runs and saves nothing.
   $ keep
   $ replaying 21 'kill -SEGV $$'; with_it | pick '^corpus, some-(21|36)'
   corpus, some-21.json: fails differently: killed by SIGSEGV; it was: expectation: /expect/commits_at_least
-  corpus, some-36.json: still failing: /expect/commits_at_least: ...
+  corpus, some-36.json: still failing: expect.commits_at_least: ...
   [3]
   $ replaying 21 'exec sleep 1000'; with_it --max-wall-time 1s | pick '^corpus, some-21'
   corpus, some-21.json: fails differently: no sign of life for 1.000 s; it was: expectation: /expect/commits_at_least
@@ -160,7 +160,7 @@ Then it runs and saves nothing.
   corpus, some-21.json: fails differently: printed something that is not a report; it was: expectation: /expect/commits_at_least
   [3]
   $ replaying 14 'sleep 0.3'; with_it -j 3 | sed -n 1p
-  corpus, some-14.json: still failing: /expect/commits_at_least: ...
+  corpus, some-14.json: still failing: expect.commits_at_least: ...
   [1]
   $ replaying 21 '[ -f once ] || { : >once; kill -TERM $$; }'; with_it | pick '^corpus: '
   corpus: 3 kept failures replayed: 3 still failing; 3 of them fail
@@ -256,7 +256,7 @@ A merged report keeps the doubt, even if a report of an older release says "fixe
   ::error title=raftsim%3A corpus%2C some-21.json::fails differently:
   [1]
   $ GITHUB_STEP_SUMMARY=s again >/dev/null; pick '^\| some-36' <s | short
-  | some-36.json | diverged at step 4, and still failing: /expect/commits_at_least: ... | raftsim replay c/some-36.json |
+  | some-36.json | diverged at step 4, and still failing: expect.commits_at_least: ... | raftsim replay c/some-36.json |
 
 They are the same whatever the number of workers.
 
@@ -281,8 +281,8 @@ Two ends of one replay are a finding, and an end that cannot be is a damaged rep
 
   $ sed 's/"parted_at_step":4/"parted_at_step":5/' 2 >other; raftsim merge 1 other 2>&1 | short
   raftsim: corpus, some-36.json: the same replay ended in two ways, so it is not reproducible:
-      another report: diverged at step 4, and still failing: /expect/commits_at_least: ...
-      other: diverged at step 5, and still failing: /expect/commits_at_least: ...
+      another report: diverged at step 4, and still failing: expect.commits_at_least: ...
+      other: diverged at step 5, and still failing: expect.commits_at_least: ...
   [3]
   $ sed 's/"end":"fixed"/"end":"same"/' 2 >other; refused raftsim merge 1 other
   raftsim: other: a damaged report

@@ -7,14 +7,17 @@ The reports of a sweep: JSON, JUnit's XML, and what GitHub is told.
   $ json() { sweep "$@" --json - | sed -E 's/[0-9a-f]{16}/H/g; s/("raftsim":")[^"]*/\1V/'; }
   $ json good.json --seeds 1..60
   {"format":"raftsim sweep","version":1,"raftsim":"V","seeds":[["1","60"]],"by_time":false,"shards":{"of":1,"present":[1]},"limits":{},"node":"builtin","build":"H","complete":true,"runs":60,"failed":0,"scenarios":[{"path":"good.json","hash":"H","runs":60,"failed":0,"done":[["1","60"]],"failures":[],"batches":[["1","H"],["26","H"]],"remarks":[]}],"verdict":"passed","exit_code":0}
-  $ json some.json --seeds 14..14 | pick -o '"failures":.* commits, saw |"hash":"H","steps":[0-9]+,"repeat":'
-  "failures":[{"seed":"14","what":"expectation","problem":"/expect/commits_at_least: expected at least 43 commits, saw
+  $ json some.json --seeds 14..14 | pick -o '"failures":.*"kind":"[^"]*"|"problem":"[^,]*|"hash":"H","steps":[0-9]+,"repeat":'
+  "failures":[{"seed":"14","what":"expectation","kind":"/expect/commits_at_least"
+  "problem":"/expect/commits_at_least: expected at least 43 commits
   "hash":"H","steps":565,"repeat":
   [1]
   $ scenario '"expect": {"progress_within": "1us"}' >p.json
-  $ json p.json --seeds 1..1 | pick -o '"what":"progress","problem":"progress was violated in step|"detail":"[^"]'
-  "what":"progress","problem":"progress was violated in step
+  $ json p.json --seeds 1..1 | pick -o '"what":"progress"|"problem":"progress was violated in step|"detail":"[^"]|"step":'
+  "what":"progress"
   "detail":"? (glob)
+  "step":
+  "problem":"progress was violated in step
   [1]
 
 What people read goes to standard error then.
@@ -78,7 +81,7 @@ time, because readers calculate with it.
   $ junit --strict | pick '<(testsuite|testcase|failure) '
   <testsuite name="sweep" tests="1" failures="1" errors="0" skipped="0" time="0">
   <testcase classname="raftsim.sweep" name="idle.json" time="0">
-  <failure type="tested_nothing" message="a part of the scenario tested nothing, or not what it seems to (--strict)"> fault 1 (line 1), in every seed: the fault &quot;resume&quot; had no effect: no node that it selected was paused
+  <failure type="tested_nothing" message="a part of the scenario tested nothing, or not what it seems to (--strict)"> fault 1, in every seed: the fault &quot;resume&quot; had no effect: no node that it selected was paused
   [1]
   $ junit --json r | grep -c '<failure'
   0
@@ -145,7 +148,7 @@ It adds to what earlier steps wrote.
   | ```
   | some.json: 28 of 30 seeds as expected (1 to 30)
   $ pick -o '^\| some.json \| 14 \| expect.commits' <s
-  | some.json | 14 | /expect/commits_at_least:
+  | some.json | 14 | expect.commits
   $ rm s; sweep some.json --seeds 14..14 >/dev/null; pick -A 1 mermaid <s
   ```mermaid
   sequenceDiagram

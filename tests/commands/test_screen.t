@@ -69,9 +69,9 @@ It stays that short with several waived findings and long names.
 
   $ raftsim test --node ./logged-twice.so --runs 1 2>&1 | without_progress >out; sed '/^    In step\|^    No line/,/^$/{/./d}' out; fits 23 <out
   UNSAFE: Node 1 logs a request that was not accepted for that index
-      Exactly Once (dissertation, 6.3) was violated at 0.008095 s: the log of node
-      1 has a command as entry 3 of term 1, but no leader accepted one from a
-      client at that position.
+      Exactly Once (dissertation, 6.3) was violated at 0.008 s: the log of node 1
+      has a command as entry 3 of term 1, but no leader accepted one from a client
+      at that position.
   
   Repeat: raftsim run test/churn --seed 1 --node ./logged-twice.so --portable
   Saved in raftsim-failures/churn-1.json
@@ -92,6 +92,7 @@ It stays that short with several waived findings and long names.
   [1]
   $ sed 's/^ *>/at/' out | pick '^[A-Z]{6}|clue|^at |^Next'; sed -n '/^STALLS/,$p' out | fits 23
   UNSAFE: Entry 3 is in a log, but was not accepted there
+  at that position.
   at 10 pass
   at 100 pass
   STALLS: No leader was elected in time

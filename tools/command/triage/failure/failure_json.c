@@ -1,5 +1,5 @@
 /* Writes and reads a failure. Workers' lines, reports and saved failures all
- * use this table, so a new field of struct failure needs only a row here. */
+ * use this table. tools/command/README.md says how to add a field. */
 #include <cjson/cJSON.h>
 #include <stddef.h>
 #include <stdio.h>
