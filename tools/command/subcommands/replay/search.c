@@ -42,9 +42,8 @@ static constexpr uint64_t USUAL_SEARCH_RUNS = 100;
 /* Tracing a run is slow, so a search ends after so many of another cause. */
 static constexpr uint64_t MAX_RUNS_ELSEWHERE = 32;
 
-/* The seeds for one worker. It stops at the first run that fails. */
-static constexpr uint32_t BATCH_OF_PROGRAM = 5;
-static constexpr uint32_t BATCH_OF_LIBRARY = 25;
+/* The most seeds for one worker. It stops at the first run that fails. */
+static constexpr uint32_t MAX_BATCH_SIZE = 25;
 
 /* --- one run -------------------------------------------------------------- */
 
@@ -311,6 +310,17 @@ static void show_progress(struct plan *plan, struct driver *driver)
     }
 }
 
+/* A program's runs are slow, so each worker should get its share. Only those of
+ * an adapter can affect each other, so its batches must not depend on --jobs.
+ */
+static uint32_t batch_size_of(const struct searcher *self)
+{
+    uint64_t share = runs_left(self) / self->task->n_workers;
+    return program_is_type(self->task->options->simulation.node_type)
+               ? (uint32_t)sim_min(share / 2 + 1, MAX_BATCH_SIZE)
+               : MAX_BATCH_SIZE;
+}
+
 /* Returns false, after printing why, if the workers cannot make the runs. */
 static bool run_seeds(struct searcher *self, const char *path)
 {
@@ -323,9 +333,7 @@ static bool run_seeds(struct searcher *self, const char *path)
                              .path = path,
                              .replays = true,
                              .is_scratch = true,
-                             .batch_size = program_is_type(type)
-                                               ? BATCH_OF_PROGRAM
-                                               : BATCH_OF_LIBRARY};
+                             .batch_size = batch_size_of(self)};
     const struct pool_limits limits =
         isolation_limits(&task->artifact->failure);
     char *executable = self_path(task->program);
