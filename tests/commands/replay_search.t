@@ -14,9 +14,9 @@ is a second vote, which the example does not have.
 
 ## A node may take as much memory there as in the replay (all)
 
-That is half of the machine's, and not the 2 GiB of a sweep.
+That is half of the machine's, and not the 2 GiB of a sweep. The node only reserves it, unless malloc() is told to fill it.
 
-  $ unless_sanitized
+  $ unless_sanitized; unset MALLOC_PERTURB_
   $ awk '/^MemTotal/ { exit $2 < 6000000 }' /proc/meminfo || exit 80
   $ in_create 'void *malloc(size_t), abort(void); static void *room; if (!room \&\& !(room = malloc(2200ul << 20))) abort();'
   $ search --search 3
