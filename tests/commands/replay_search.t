@@ -10,7 +10,11 @@ is a second vote, which the example does not have.
   $ sed 's/raft->voted_for == 0 ||/1 ||/' my_raft.c >wrong.c; compile my_node.c wrong.c
   $ raftsim run test/churn --portable --rules --until-failure --node ./my.so --failures f >/dev/null
   [1]
-  $ search() { raftsim replay f --json "$@" | pick -o '"search":\{[^}]*\}'; }
+
+Without a guilty step, the replay makes no test to confirm a fix.
+
+  $ sed '/"guilty"/d' f/*.json >plain.json
+  $ search() { raftsim replay plain.json --json "$@" | pick -o '"search":\{[^}]*\}'; }
 
 ## A node may take as much memory there as in the replay (all)
 
