@@ -37,3 +37,9 @@ The test that confirms a fix may too. Only node 5 of this Raft votes twice.
   $ in_create 'void abort(void); static int starts; if (++starts > 60) abort();'
   $ search --search 25 --jobs 2
   "search":{"runs":25,"found":false}
+
+## A worker does not exit with 0 after a failed run (all)
+
+  $ raftsim replay plain.json --json --worker-seeds 1..40 >/dev/null
+  [1]
+  $ build ''; raftsim replay plain.json --json --worker-seeds 1..40 >/dev/null

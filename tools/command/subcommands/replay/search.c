@@ -89,6 +89,7 @@ static void end_attempt(struct attempt *attempt)
 enum exit_code search_in_worker(const struct search_task *task)
 {
     const struct seeds seeds = task->request->seeds.range;
+    enum exit_code highest = EXIT_AS_EXPECTED;
     for (uint64_t seed = seeds.first; !runner_is_interrupted(); seed++) {
         struct attempt attempt;
         bool is_made =
@@ -105,10 +106,13 @@ enum exit_code search_in_worker(const struct search_task *task)
                                  .replay = &attempt.replay},
                 output_reports());
             fflush(output_reports());
+            enum exit_code code =
+                failure_exit_code(attempt.replay.failure.type);
+            highest = code > highest ? code : highest;
         }
         end_attempt(&attempt);
         if (!is_made || seed == seeds.last) {
-            return is_made ? EXIT_AS_EXPECTED : EXIT_BAD_INPUT;
+            return is_made ? highest : EXIT_BAD_INPUT;
         }
     }
     return EXIT_INTERRUPTED;

@@ -31,7 +31,8 @@ struct search_task {
 void search_other_seeds(const struct search_task *task,
                         struct progress_bar *bar, struct replay *replay);
 
-/* In a worker: runs the request's seeds, and prints a line of JSON for each. */
+/* In a worker: runs the request's seeds, and prints a line of JSON for each.
+ * Returns the highest exit code of those runs. */
 enum exit_code search_in_worker(const struct search_task *task);
 
 #endif
